@@ -152,8 +152,8 @@
     <!-- The newest that run on 17: Error Prone 2.43 needs 21. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.10</nullaway.version>
-    <spotless.version>2.44.5</spotless.version>
-    <palantir-java-format.version>2.50.0</palantir-java-format.version>
+    <spotless.version>3.12.0</spotless.version>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <jacoco.version>0.8.13</jacoco.version>
 
     <!-- With false, one compile shows all warnings; with true, Error Prone stops at the first class that has one. -->

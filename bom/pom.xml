@@ -213,7 +213,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>2.44.5</version>
+          <version>3.12.0</version>
         </plugin>
       </plugins>
     </pluginManagement>

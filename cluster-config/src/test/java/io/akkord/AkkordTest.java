@@ -157,17 +157,21 @@ class AkkordTest {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             closed = socket.getLocalPort();
         }
-        withSystem(settings.formatted(closed), system -> assertThatThrownBy(() -> assertComputes(Akkord.get(system)))
-                .isInstanceOf(ClusterUnavailableException.class)
-                .hasMessageContaining("no coordinator answered")
-                .hasMessageContaining("akkord.worker.orphan-timeout"));
+        withSystem(
+                settings.formatted(closed),
+                system -> assertThatThrownBy(() -> assertComputes(Akkord.get(system)))
+                        .isInstanceOf(ClusterUnavailableException.class)
+                        .hasMessageContaining("no coordinator answered")
+                        .hasMessageContaining("akkord.worker.orphan-timeout"));
     }
 
     @Test
     void aSystemWithARoleButNotForClustersIsRefusedWithTheLineToAdd() throws Exception {
-        withSystem("akkord.roles = [worker]", system -> assertThatThrownBy(() -> Akkord.get(system))
-                .isInstanceOf(SettingsException.class)
-                .hasMessageContaining("include required(classpath(\"akkord/coordinator.conf\"))"));
+        withSystem(
+                "akkord.roles = [worker]",
+                system -> assertThatThrownBy(() -> Akkord.get(system))
+                        .isInstanceOf(SettingsException.class)
+                        .hasMessageContaining("include required(classpath(\"akkord/coordinator.conf\"))"));
     }
 
     @Test

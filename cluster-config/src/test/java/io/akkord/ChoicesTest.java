@@ -42,9 +42,10 @@ class ChoicesTest extends OnOneSlot {
     @Test
     void aFailureThatIsRecoveredFromDoesNotFailTheGraph() {
         withBroken("hotel", session -> {
-            Task<String> trip = step("car").flatMap(car -> step("hotel")
-                    .map(String::strip)
-                    .recover(IOException.class, e -> step("release " + car + " for " + e.getMessage())));
+            Task<String> trip = step("car")
+                    .flatMap(car -> step("hotel")
+                            .map(String::strip)
+                            .recover(IOException.class, e -> step("release " + car + " for " + e.getMessage())));
             GraphHandle<String> graph = session.submit(trip, GraphOptions.DEFAULT.withFailFast());
             assertThat(graph.await()).isEqualTo("release car for hotel");
             assertThat(end(graph)).isEqualTo(State.COMPLETED);
@@ -165,9 +166,10 @@ class ChoicesTest extends OnOneSlot {
     @Test
     void theSignalOfALoserGoesToTheNextWait() {
         everywhere(session -> {
-            Task<String> both = signal("go").flatMap(go -> Task.first(
-                            signal("a").map(String::strip), signal("b").map(String::trim))
-                    .flatMap(won -> Task.first(signal("a"), signal("b")).map(won::concat)));
+            Task<String> both = signal("go")
+                    .flatMap(go -> Task.first(
+                                    signal("a").map(String::strip), signal("b").map(String::trim))
+                            .flatMap(won -> Task.first(signal("a"), signal("b")).map(won::concat)));
             GraphHandle<String> graph = session.submit(both);
             List.of("a", "b", "go").forEach(name -> session.signal(graph.id(), name, name));
             assertThat(graph.await()).isIn("ab", "ba");

@@ -42,9 +42,10 @@ class CleanUpTest extends OnOneSlot {
     }
 
     private static Task<String> reservations() {
-        return step("seat").flatMap(seat -> step("room")
-                .flatMap(room -> signal("paid").onCancel(() -> step("release " + room)))
-                .onCancel(() -> step("release " + seat)));
+        return step("seat")
+                .flatMap(seat -> step("room")
+                        .flatMap(room -> signal("paid").onCancel(() -> step("release " + room)))
+                        .onCancel(() -> step("release " + seat)));
     }
 
     public static String trip(String child) {

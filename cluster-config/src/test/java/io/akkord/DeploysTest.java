@@ -45,8 +45,7 @@ import org.slf4j.LoggerFactory;
 @Timeout(300)
 class DeploysTest {
 
-    private static final String SOURCE =
-            """
+    private static final String SOURCE = """
             import io.akkord.api.*;
             import java.util.*;
             record Order(String item[[|, String coupon]]) {}
@@ -102,8 +101,7 @@ class DeploysTest {
             [[class Fallback { static Task<String> of(Declined declined) { return Task.literal("recovered"); } }|]]
             """;
 
-    private static final String SENDER =
-            """
+    private static final String SENDER = """
             import io.akkord.api.*;
             public class Sender implements java.util.function.BiConsumer<String, String> {
               static String then(String before, boolean go) { return before + [[", once "|", then "]] + Steps.edited(go); }

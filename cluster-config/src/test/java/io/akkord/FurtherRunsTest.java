@@ -318,8 +318,9 @@ class FurtherRunsTest extends OnVirtualCluster {
     void anEntityKeepsItsStateThroughARunInWhichAllCallsFail() {
         Entity<Log> log = akkord.entity("log", Log::new);
         log.call(Log::append, 7);
-        IntStream.range(0, 12).forEach(call -> assertThatThrownBy(() -> log.call(Log::refuse, new byte[1_000_000]))
-                .isInstanceOf(TaskFailedException.class));
+        IntStream.range(0, 12)
+                .forEach(call -> assertThatThrownBy(() -> log.call(Log::refuse, new byte[1_000_000]))
+                        .isInstanceOf(TaskFailedException.class));
 
         assertThat(statusOf(akkord.attach(log.id())).attribute(GraphStatus.RUN).orElseThrow())
                 .isGreaterThan(2);

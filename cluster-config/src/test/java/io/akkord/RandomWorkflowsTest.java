@@ -78,15 +78,18 @@ class RandomWorkflowsTest {
                 case STEP -> step(name);
                 case FAILURE -> Task.call(RandomWorkflowsTest::fail, name).effect();
                 case SIGNAL -> signal(name);
-                case EXPIRY -> never(name)
-                        .within(Duration.ZERO)
-                        .recover(WaitTimeoutException.class, late -> Task.literal("expired"));
-                case SEQUENCE -> left().flatMap(value -> self.right().map(other -> value + other))
-                        .impure();
-                case RECOVERY -> left().recover(IOException.class, failure -> self.right())
-                        .impure();
-                case OTHER_RECOVERY -> left().recover(ArithmeticException.class, failure -> self.right())
-                        .impure();
+                case EXPIRY ->
+                    never(name)
+                            .within(Duration.ZERO)
+                            .recover(WaitTimeoutException.class, late -> Task.literal("expired"));
+                case SEQUENCE ->
+                    left().flatMap(value -> self.right().map(other -> value + other))
+                            .impure();
+                case RECOVERY ->
+                    left().recover(IOException.class, failure -> self.right()).impure();
+                case OTHER_RECOVERY ->
+                    left().recover(ArithmeticException.class, failure -> self.right())
+                            .impure();
                 case RACE -> Task.first(never(name), left());
                 case LIMIT -> left().within(Duration.ofDays(1));
                 case GUARD -> left().onCancel(() -> step(self.name)).impure();
@@ -147,12 +150,13 @@ class RandomWorkflowsTest {
             return switch (shape) {
                 case FAILURE -> FAILED;
                 case EXPIRY -> "expired";
-                case SEQUENCE -> first.equals(FAILED)
-                        ? FAILED
-                        : Optional.of(parts.get(1).expected(steps))
-                                .filter(second -> !second.equals(FAILED))
-                                .map(first::concat)
-                                .orElse(FAILED);
+                case SEQUENCE ->
+                    first.equals(FAILED)
+                            ? FAILED
+                            : Optional.of(parts.get(1).expected(steps))
+                                    .filter(second -> !second.equals(FAILED))
+                                    .map(first::concat)
+                                    .orElse(FAILED);
                 case RECOVERY, METHOD -> first.equals(FAILED) ? parts.get(1).expected(steps) : first;
                 default -> first;
             };

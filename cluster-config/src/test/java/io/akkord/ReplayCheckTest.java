@@ -106,8 +106,7 @@ class ReplayCheckTest {
 
     private static String compileUnknownWorkflow() throws IOException {
         Path source = Files.writeString(
-                Files.createDirectory(directory.resolve("sent")).resolve("Sums.java"),
-                """
+                Files.createDirectory(directory.resolve("sent")).resolve("Sums.java"), """
                 class Sums {
                   record Sum(int total) {}
                   @io.akkord.api.Workflow("sent-sum") static Sum sum(int[] all) { return new Sum(all[0] + all[1]); }

@@ -179,9 +179,10 @@ class SharedResultsTest extends InEverySession {
     @ParameterizedTest
     @MethodSource("all")
     void aKeyIsWaitedForAsLongAsItsGraphMayGrowIt(Session session) {
-        session.submit(name, Task.awaiting("word", String.class).flatMap(word -> Task.literal(word)
-                .withKey("grown")
-                .checkpointed()));
+        session.submit(
+                name,
+                Task.awaiting("word", String.class)
+                        .flatMap(word -> Task.literal(word).withKey("grown").checkpointed()));
         GraphHandle<String> reader = session.submit(Task.of(other, "grown", String.class));
 
         session.signal(other, "word", "x");

@@ -89,8 +89,10 @@ class TestSessionTest {
 
     private void assertAWaitingGraphOutlastsDailyRuns(int days) {
         GraphHandle<String> waiting = akkord.submit("old", Task.awaiting("word", String.class));
-        akkord.schedule("tick", Schedule.every("@daily"), due -> due.map(TestSessionTest::post)
-                .effect());
+        akkord.schedule(
+                "tick",
+                Schedule.every("@daily"),
+                due -> due.map(TestSessionTest::post).effect());
 
         akkord.advance(Duration.ofDays(days));
         akkord.signal("old", "word", "here");

@@ -132,8 +132,10 @@ public final class NodeRuntime implements AutoCloseable {
         before.ifPresent(earlier -> earlier.session.moveTo(system, gateway));
         this.session = before.map(earlier -> earlier.session)
                 .orElseGet(() -> GatewaySession.inside(
-                        system, gateway, settings.transfer().handshake(), () -> host.filter(WorkerHost::runsThisThread)
-                                .isPresent()));
+                        system,
+                        gateway,
+                        settings.transfer().handshake(),
+                        () -> host.filter(WorkerHost::runsThisThread).isPresent()));
         host.ifPresent(worker -> worker.sessions().comeFrom(session::forTask, uncommitted::awaitCommit));
         host.ifPresent(worker -> worker.permits().comeFrom(session::newCoordinationClient));
         WorkerRole.Events events = new WorkerRole.Events(registered, orphaned, askedToLeave);

@@ -132,9 +132,10 @@ class RandomProgramsTest {
 
     private static void checkRuns(String name, RandomProgram program) {
         for (Step step : program.steps()) {
-            step.once().ifPresent(effect -> assertThat(Steps.runs(effect))
-                    .as("%s ran %s", name, effect)
-                    .isEqualTo(1));
+            step.once()
+                    .ifPresent(effect -> assertThat(Steps.runs(effect))
+                            .as("%s ran %s", name, effect)
+                            .isEqualTo(1));
         }
     }
 

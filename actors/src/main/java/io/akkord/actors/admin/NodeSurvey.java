@@ -112,10 +112,11 @@ record NodeSurvey(ActorSystem<?> system) {
 
     /** The addresses of the registered workers. */
     CompletionStage<List<Address>> workers(ActorRef<DirectoryCommand> directory) {
-        return leases(directory).thenApply(leases -> leases.stream()
-                .map(lease -> address(lease.worker()))
-                .distinct()
-                .toList());
+        return leases(directory)
+                .thenApply(leases -> leases.stream()
+                        .map(lease -> address(lease.worker()))
+                        .distinct()
+                        .toList());
     }
 
     private static Address address(WorkerInfo worker) {

@@ -178,7 +178,8 @@ final class CoordinationEntity extends SingletonEntity<CoordinationEvent, Coordi
         if (!LeaseFence.of(context.getSystem()).isOpen()) {
             return;
         }
-        ruling.replies().forEach((owner, reply) -> Objects.requireNonNull(addresses.get(owner))
-                .tell(new ClientReply.Coordinated(reply)));
+        ruling.replies()
+                .forEach((owner, reply) ->
+                        Objects.requireNonNull(addresses.get(owner)).tell(new ClientReply.Coordinated(reply)));
     }
 }

@@ -201,8 +201,9 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     /** A supervisor completes an interrupted deletion as soon as it has read its history. */
     private void take(IndexedGraphs graphs) {
         graphs.giveTo(catalogue());
-        graphs.deleted().forEach(graph -> Supervisors.get(context.getSystem())
-                .tell(graph, new GraphCommand.WakeGraph(nobody())));
+        graphs.deleted()
+                .forEach(graph ->
+                        Supervisors.get(context.getSystem()).tell(graph, new GraphCommand.WakeGraph(nobody())));
     }
 
     private <T> Recipient<T> nobody() {
@@ -238,8 +239,10 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         public void tell(String graph, GraphCommand command) {
             boolean mayWake = hasTicked && !leftovers.isWaiting(graph);
             if (command instanceof GraphCommand.PruneGraph) {
-                NodeOutbox.of(context.getSystem()).unlessPending(graph, () -> Supervisors.get(context.getSystem())
-                        .tell(graph, command));
+                NodeOutbox.of(context.getSystem())
+                        .unlessPending(
+                                graph,
+                                () -> Supervisors.get(context.getSystem()).tell(graph, command));
             } else if (mayWake || !(command instanceof GraphCommand.WakeGraph)) {
                 Supervisors.get(context.getSystem()).tell(graph, command);
             }
@@ -260,9 +263,10 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         private List<RestingGraph> decode(Map<GraphId, byte[]> entries) {
             List<RestingGraph> graphs = new ArrayList<>();
             entries.forEach((graph, entry) -> IndexCodec.resting(graph, entry).ifPresent(graphs::add));
-            graphs.stream().filter(graph -> !graph.status().state().isFinal()).forEach(graph -> Statistics.get(
-                            context.getSystem())
-                    .noteStatus(graph.status(), graph.wakeMillis()));
+            graphs.stream()
+                    .filter(graph -> !graph.status().state().isFinal())
+                    .forEach(graph ->
+                            Statistics.get(context.getSystem()).noteStatus(graph.status(), graph.wakeMillis()));
             return graphs;
         }
 

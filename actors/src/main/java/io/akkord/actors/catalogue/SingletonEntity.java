@@ -153,12 +153,13 @@ abstract class SingletonEntity<E, S> extends EventSourcedBehavior<CatalogueComma
         }
 
         damage.ifPresent(found -> context.getLog().error("the {} is damaged: {}", name, found));
-        journal.loss().ifPresent(loss -> context.getLog()
-                .warn(
-                        "the database has lost {} of the {}, possibly in a failover to a lagging standby; {}",
-                        loss,
-                        name,
-                        afterLoss()));
+        journal.loss()
+                .ifPresent(loss -> context.getLog()
+                        .warn(
+                                "the database has lost {} of the {}, possibly in a failover to a lagging standby; {}",
+                                loss,
+                                name,
+                                afterLoss()));
         Epoch last = epoch(state);
         if (!last.node().equals(node()) && lives.isSuperseded(last.number())) {
             context.getLog().warn("the {} is in epoch {}, which started on {}", name, last.number(), last.node());

@@ -150,9 +150,10 @@ public final class GraphDirectory {
     private void update() {
         String coordinator = Addresses.of(system);
         for (List<GraphId> batch : outdatedBatches()) {
-            await(JournalIndex.of(system).resting(batch)).forEach((graph, entry) -> IndexCodec.resting(graph, entry)
-                    .ifPresent(resting ->
-                            put(resting.listed(coordinator, node.pause().apply(graph.value())))));
+            await(JournalIndex.of(system).resting(batch))
+                    .forEach((graph, entry) -> IndexCodec.resting(graph, entry)
+                            .ifPresent(resting ->
+                                    put(resting.listed(coordinator, node.pause().apply(graph.value())))));
         }
         long began = AwakeClock.nanoTime();
         for (List<GraphId> batch : outdatedBatches()) {

@@ -117,11 +117,13 @@ public final class GraphPruner {
 
     /** Prunes a graph that has no supervisor, if it has ended. */
     CompletableFuture<Outcome> prune(GraphId graph) {
-        return request(graph, bounds -> HistoryReading.of(index.get(), settings.storage(), graph, bounds, disk)
-                .thenCompose(reading -> reading.filter(read -> mayGo(graph, read.state()))
-                        .map(read -> PruningPlan.of(graph, read.state(), read.head(), settings, read::values)
-                                .thenApply(Optional::of))
-                        .orElseGet(() -> CompletableFuture.completedStage(Optional.empty()))));
+        return request(
+                graph,
+                bounds -> HistoryReading.of(index.get(), settings.storage(), graph, bounds, disk)
+                        .thenCompose(reading -> reading.filter(read -> mayGo(graph, read.state()))
+                                .map(read -> PruningPlan.of(graph, read.state(), read.head(), settings, read::values)
+                                        .thenApply(Optional::of))
+                                .orElseGet(() -> CompletableFuture.completedStage(Optional.empty()))));
     }
 
     private boolean mayGo(GraphId graph, GraphView state) {

@@ -60,8 +60,11 @@ public final class JournalInlineResults {
 
     /** @param readJournal path of the settings by which Akka reads the journal */
     public JournalInlineResults(ActorSystem<?> system, String persistenceId, String readJournal) {
-        this(system, persistenceId, () -> PersistenceQuery.get(system)
-                .getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, readJournal));
+        this(
+                system,
+                persistenceId,
+                () -> PersistenceQuery.get(system)
+                        .getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, readJournal));
     }
 
     /** @param journal asked for when something is read: few graphs need it, and making the first takes long */

@@ -26,8 +26,7 @@ final class JacksonSerializers implements Serializers {
 
     private static final String MODULES = "akka.serialization.jackson.jackson-modules";
 
-    private static final String QUIET =
-            """
+    private static final String QUIET = """
             akka { daemonic = on, stdout-loglevel = OFF, loglevel = OFF, library-extensions = [], extensions = [] }
             akka { loggers = [], logging-filter = akka.event.DefaultLoggingFilter, actor.provider = local }
             akka.coordinated-shutdown { run-by-jvm-shutdown-hook = off, exit-jvm = off }

@@ -77,8 +77,10 @@ public final class VersionAnnouncement {
         return find(system, coordinator, Addresses.GATEWAY)
                 .thenCompose(gateway -> gateway.isEmpty()
                         ? CompletableFuture.completedStage(Optional.<String>empty())
-                        : of(system, coordinator).thenApply(build -> own(system)
-                                .refusal("this program", "the cluster at " + Addresses.of(coordinator), build)));
+                        : of(system, coordinator)
+                                .thenApply(build -> own(system)
+                                        .refusal(
+                                                "this program", "the cluster at " + Addresses.of(coordinator), build)));
     }
 
     /** What a node is; fails if it does not answer. */

@@ -97,29 +97,30 @@ public sealed interface AdminCommand {
     /** As {@link GatewayCommand.Signed}. */
     record Signed(
             Pass pass,
+
             @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
-                    @JsonSubTypes({
-                        @JsonSubTypes.Type(value = GetLoad.class, name = "GetLoad"),
-                        @JsonSubTypes.Type(value = GetPools.class, name = "GetPools"),
-                        @JsonSubTypes.Type(value = GetActivity.class, name = "GetActivity"),
-                        @JsonSubTypes.Type(value = ConvertSignal.class, name = "ConvertSignal"),
-                        @JsonSubTypes.Type(value = GetWorkload.class, name = "GetWorkload"),
-                        @JsonSubTypes.Type(value = RaiseVersion.class, name = "RaiseVersion"),
-                        @JsonSubTypes.Type(value = GetNodes.class, name = "GetNodes"),
-                        @JsonSubTypes.Type(value = GetCoordinators.class, name = "GetCoordinators"),
-                        @JsonSubTypes.Type(value = ListHistories.class, name = "ListHistories"),
-                        @JsonSubTypes.Type(value = ListNames.class, name = "ListNames"),
-                        @JsonSubTypes.Type(value = SearchGraphs.class, name = "SearchGraphs"),
-                        @JsonSubTypes.Type(value = Identify.class, name = "Identify"),
-                        @JsonSubTypes.Type(value = GetEnd.class, name = "GetEnd"),
-                        @JsonSubTypes.Type(value = ReadEvents.class, name = "ReadEvents"),
-                        @JsonSubTypes.Type(value = ListStateFiles.class, name = "ListStateFiles"),
-                        @JsonSubTypes.Type(value = ReadStateFile.class, name = "ReadStateFile"),
-                        @JsonSubTypes.Type(value = ReadCode.class, name = "ReadCode"),
-                        @JsonSubTypes.Type(value = LocateResults.class, name = "LocateResults"),
-                        @JsonSubTypes.Type(value = ReadMeasurements.class, name = "ReadMeasurements")
-                    })
-                    AdminCommand command)
+            @JsonSubTypes({
+                @JsonSubTypes.Type(value = GetLoad.class, name = "GetLoad"),
+                @JsonSubTypes.Type(value = GetPools.class, name = "GetPools"),
+                @JsonSubTypes.Type(value = GetActivity.class, name = "GetActivity"),
+                @JsonSubTypes.Type(value = ConvertSignal.class, name = "ConvertSignal"),
+                @JsonSubTypes.Type(value = GetWorkload.class, name = "GetWorkload"),
+                @JsonSubTypes.Type(value = RaiseVersion.class, name = "RaiseVersion"),
+                @JsonSubTypes.Type(value = GetNodes.class, name = "GetNodes"),
+                @JsonSubTypes.Type(value = GetCoordinators.class, name = "GetCoordinators"),
+                @JsonSubTypes.Type(value = ListHistories.class, name = "ListHistories"),
+                @JsonSubTypes.Type(value = ListNames.class, name = "ListNames"),
+                @JsonSubTypes.Type(value = SearchGraphs.class, name = "SearchGraphs"),
+                @JsonSubTypes.Type(value = Identify.class, name = "Identify"),
+                @JsonSubTypes.Type(value = GetEnd.class, name = "GetEnd"),
+                @JsonSubTypes.Type(value = ReadEvents.class, name = "ReadEvents"),
+                @JsonSubTypes.Type(value = ListStateFiles.class, name = "ListStateFiles"),
+                @JsonSubTypes.Type(value = ReadStateFile.class, name = "ReadStateFile"),
+                @JsonSubTypes.Type(value = ReadCode.class, name = "ReadCode"),
+                @JsonSubTypes.Type(value = LocateResults.class, name = "LocateResults"),
+                @JsonSubTypes.Type(value = ReadMeasurements.class, name = "ReadMeasurements")
+            })
+            AdminCommand command)
             implements AdminCommand {
 
         @Override

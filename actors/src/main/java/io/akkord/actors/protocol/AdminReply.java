@@ -41,8 +41,9 @@ public sealed interface AdminReply {
      * @param wallMillis the coordinator's time before it listed them
      */
     record Histories(
-            List<String> ids, boolean more, @Added(requires = ClusterFeature.COMMIT_TIMES) Optional<Long> wallMillis)
-            implements AdminReply {}
+            List<String> ids,
+            boolean more,
+            @Added(requires = ClusterFeature.COMMIT_TIMES) Optional<Long> wallMillis) implements AdminReply {}
 
     /** @param page empty if the journal has no usable index */
     record Found(Optional<GraphPage> page) implements AdminReply {}

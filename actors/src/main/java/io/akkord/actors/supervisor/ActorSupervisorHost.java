@@ -119,8 +119,9 @@ final class ActorSupervisorHost implements SupervisorHost {
     }
 
     void stop() {
-        supervisor.requestsToHold().ifPresent(requests -> RequestHandover.get(context.getSystem())
-                .leave(id, requests));
+        supervisor
+                .requestsToHold()
+                .ifPresent(requests -> RequestHandover.get(context.getSystem()).leave(id, requests));
         supervisor.stop();
         workers.stop();
         meter.stop();

@@ -315,8 +315,10 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             case NOTHING -> Effect().none();
             case UNHANDLED -> Effect().unhandled();
             case STOP -> Effect().stop();
-            case DECIDE -> live.decide().map(decision -> commit(live, decision)).orElseGet(() -> Effect()
-                    .none());
+            case DECIDE ->
+                live.decide()
+                        .map(decision -> commit(live, decision))
+                        .orElseGet(() -> Effect().none());
         };
     }
 

@@ -64,9 +64,10 @@ final class ShardedSupervisors implements Supervisors {
         } else {
             String region =
                     system.settings().config().getString("akka.cluster.sharding.guardian-name") + "/" + type.name();
-            Members.preferredCoordinator(system).ifPresent(node -> ActorRefResolver.get(system)
-                    .<ShardingEnvelope<GraphCommand>>resolveActorRef(Addresses.path(node, region))
-                    .tell(new ShardingEnvelope<>(graph, command)));
+            Members.preferredCoordinator(system)
+                    .ifPresent(node -> ActorRefResolver.get(system)
+                            .<ShardingEnvelope<GraphCommand>>resolveActorRef(Addresses.path(node, region))
+                            .tell(new ShardingEnvelope<>(graph, command)));
         }
     }
 }

@@ -55,9 +55,10 @@ public interface Supervisors extends Extension {
                 GraphSupervisor.stop(),
                 id,
                 new RestingSupervisor.Node(
-                        environment.settings(), environment.space(), environment.pruner(), () -> environment
-                                .leftovers()
-                                .pauseOf(id.value())));
+                        environment.settings(),
+                        environment.space(),
+                        environment.pruner(),
+                        () -> environment.leftovers().pauseOf(id.value())));
     }
 
     /** Not for commands only: much is logged when the journal has answered. */

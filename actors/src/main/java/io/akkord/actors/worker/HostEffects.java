@@ -87,8 +87,9 @@ final class HostEffects extends WorkerEffects {
 
     @Override
     public Permit permit(List<Limit> limits, Precedence precedence) {
-        return host.permits().client().permit(limits, precedence, () -> shell().self()
-                .tell(new WorkerMessage.Flush()));
+        return host.permits()
+                .client()
+                .permit(limits, precedence, () -> shell().self().tell(new WorkerMessage.Flush()));
     }
 
     /** Has a task actor carry a run that a slot has; from any thread. */

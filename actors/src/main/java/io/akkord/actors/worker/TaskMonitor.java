@@ -73,8 +73,9 @@ public final class TaskMonitor {
 
     private static String trace(Failure failure) {
         StringBuilder text = new StringBuilder(failure.toString());
-        failure.frames().stream().limit(LOGGED_FRAMES).forEach(frame -> text.append("\n    at ")
-                .append(Failure.displayFrame(frame)));
+        failure.frames().stream()
+                .limit(LOGGED_FRAMES)
+                .forEach(frame -> text.append("\n    at ").append(Failure.displayFrame(frame)));
         failure.causes().forEach(cause -> text.append("\nCaused by: ").append(trace(cause)));
         return text.toString();
     }

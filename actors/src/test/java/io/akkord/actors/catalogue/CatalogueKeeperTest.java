@@ -140,8 +140,10 @@ class CatalogueKeeperTest {
         assertThat(enter("a")).isEqualTo(new CatalogueReply.Entered("a"));
         assertThat(journal.persistedInStorage(ID)).hasSize(4);
         catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())));
-        client.awaitAssert(PATIENCE, Duration.ofMillis(100), () -> assertThat(journal.persistedInStorage(ID))
-                .hasSize(5));
+        client.awaitAssert(
+                PATIENCE,
+                Duration.ofMillis(100),
+                () -> assertThat(journal.persistedInStorage(ID)).hasSize(5));
         assertThat(list()).isEqualTo(new CatalogueReply.Listing(List.of(), List.of("a")));
     }
 
@@ -154,8 +156,10 @@ class CatalogueKeeperTest {
             catalogue.tell(new CatalogueCommand.LeaveGraph("g" + i, "COMPLETED", 1, ActorRecipient.of(client.ref())));
         }
         CatalogueReply before = list();
-        client.awaitAssert(PATIENCE, Duration.ofMillis(100), () -> assertThat(journal.persistedInStorage(ID))
-                .hasSizeLessThan(1100));
+        client.awaitAssert(
+                PATIENCE,
+                Duration.ofMillis(100),
+                () -> assertThat(journal.persistedInStorage(ID)).hasSizeLessThan(1100));
         assertThat(((CatalogueReply.Listing) before).open()).containsExactly("stays");
         restart();
         assertThat(list()).isEqualTo(before);
@@ -296,8 +300,9 @@ class CatalogueKeeperTest {
         catalogue = inADatabase();
 
         assertThat(firstAnswer())
-                .isInstanceOfSatisfying(CatalogueReply.Unusable.class, reply -> assertThat(reply.message())
-                        .contains("damaged at event 2"));
+                .isInstanceOfSatisfying(
+                        CatalogueReply.Unusable.class,
+                        reply -> assertThat(reply.message()).contains("damaged at event 2"));
     }
 
     @Test
@@ -320,8 +325,9 @@ class CatalogueKeeperTest {
         }
 
         client.awaitAssert(
-                PATIENCE, Duration.ofMillis(100), () -> assertThat(journal.persistedInStorage("coordination"))
-                        .hasSizeBetween(50, 2000));
+                PATIENCE,
+                Duration.ofMillis(100),
+                () -> assertThat(journal.persistedInStorage("coordination")).hasSizeBetween(50, 2000));
         kit.stop(catalogue, PATIENCE);
     }
 

@@ -172,8 +172,9 @@ class GraphPrunerTest {
             assertThat(Ops.runs("asked during " + step)).isEqualTo(1);
         }
         assertThat(askDuring("giveUp", "retried", client -> new GraphCommand.RetryGraph(1, "ada", client)))
-                .isInstanceOfSatisfying(ClientReply.Refused.class, refused -> assertThat(refused.message())
-                        .contains("pruned"));
+                .isInstanceOfSatisfying(
+                        ClientReply.Refused.class,
+                        refused -> assertThat(refused.message()).contains("pruned"));
     }
 
     private ClientReply askDuring(String step, String graph, Function<Recipient<ClientReply>, GraphCommand> question) {

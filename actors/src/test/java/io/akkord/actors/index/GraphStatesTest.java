@@ -148,8 +148,10 @@ class GraphStatesTest {
                 .extracting(GraphStatus::state)
                 .containsExactly(GraphStatus.State.DAMAGED);
 
-        node.restart(node.settings, () -> assertThatNoException()
-                .isThrownBy(() -> HighWaterMark.delete(marks, GraphHistories.idOf("lost"))));
+        node.restart(
+                node.settings,
+                () -> assertThatNoException()
+                        .isThrownBy(() -> HighWaterMark.delete(marks, GraphHistories.idOf("lost"))));
     }
 
     private static void falsify(Path journal) {

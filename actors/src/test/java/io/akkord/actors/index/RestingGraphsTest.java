@@ -210,8 +210,11 @@ class RestingGraphsTest {
             ClusterVersions.get(system).raise();
             session.submit("meanwhile", Task.awaiting("go", String.class));
             TestProbe.create(system)
-                    .awaitAssert(PATIENCE, Duration.ofMillis(50), () -> assertThat(catalogueTypes(session))
-                            .containsExactly("CatalogueRestated", "CatalogueIndexed"));
+                    .awaitAssert(
+                            PATIENCE,
+                            Duration.ofMillis(50),
+                            () -> assertThat(catalogueTypes(session))
+                                    .containsExactly("CatalogueRestated", "CatalogueIndexed"));
             session.submit("after", Task.awaiting("go", String.class));
 
             assertThat(catalogueTypes(session)).hasSize(2);
@@ -260,9 +263,10 @@ class RestingGraphsTest {
 
     private static List<String> catalogueTypes(ClusterSession session) {
         List<String> types = new ArrayList<>();
-        assertThatNoException().isThrownBy(() -> session.admin()
-                .journal()
-                .forEach("catalogue", event -> types.add(event.record().type())));
+        assertThatNoException()
+                .isThrownBy(() -> session.admin()
+                        .journal()
+                        .forEach("catalogue", event -> types.add(event.record().type())));
         return types;
     }
 

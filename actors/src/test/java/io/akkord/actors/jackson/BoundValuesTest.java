@@ -35,12 +35,10 @@ class BoundValuesTest {
     private static final ClassLoader LOADER = BoundValuesTest.class.getClassLoader();
     private static final String HERE = BoundValuesTest.class.getName();
 
-    private static final Config BOUND = ConfigFactory.parseString(
-            """
+    private static final Config BOUND = ConfigFactory.parseString("""
             akka.actor.serialization-bindings { "%1$s$Json" = jackson-json, "%1$s$Cbor" = jackson-cbor }
             akka.actor.serialization-bindings { "example.OnlyOnOtherNodes" = jackson-json }
-            """
-                    .formatted(HERE));
+            """.formatted(HERE));
 
     private static final Serializers SERIALIZERS = serializers(BOUND);
     private static final ValueCodec CODEC = codec(AllowList.everything(), SERIALIZERS);
@@ -49,7 +47,9 @@ class BoundValuesTest {
 
     interface Cbor {}
 
-    record Login(@JsonProperty("user_name") String user, @JsonIgnore String password) implements Json {}
+    record Login(
+            @JsonProperty("user_name") String user,
+            @JsonIgnore String password) implements Json {}
 
     record Event(Instant time, Optional<String> note, byte[] data) implements Cbor {}
 
@@ -61,7 +61,9 @@ class BoundValuesTest {
 
     record Present(String name, int cents, String currency) implements Json {}
 
-    record Wrapper(String name, @JsonTypeInfo(use = JsonTypeInfo.Id.CLASS) Content content) implements Json {}
+    record Wrapper(
+            String name,
+            @JsonTypeInfo(use = JsonTypeInfo.Id.CLASS) Content content) implements Json {}
 
     interface Content {}
 
@@ -134,13 +136,10 @@ class BoundValuesTest {
     void aMigrationRenamesTheClassAndOlderCodeWaits() {
         ValueCodec later = codec(
                 AllowList.of(List.of(Present.class.getName())),
-                serializers(ConfigFactory.parseString(
-                                """
+                serializers(ConfigFactory.parseString("""
                         akka.serialization.jackson.migrations { "%1$s$Former" = "%1$s$AddCurrency" }
                         akka.serialization.jackson.migrations { "%1$s$Present" = "%1$s$AddCurrency" }
-                        """
-                                        .formatted(HERE))
-                        .withFallback(BOUND)));
+                        """.formatted(HERE)).withFallback(BOUND)));
         Present present = new Present("tea", 3, "EUR");
 
         assertThat(later.decode(CODEC.encode(new Former("tea", 3)))).isEqualTo(present);

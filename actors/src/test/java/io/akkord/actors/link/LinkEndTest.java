@@ -110,8 +110,9 @@ class LinkEndTest {
         end.receive(1, new Payload.Piece(CODEC.encode(message(1, 3)), false), 0, 0);
         end.tick(0);
         end.tick(0);
-        assertThat(sent).singleElement().satisfies(frame -> assertThat(frame.acknowledged())
-                .isOne());
+        assertThat(sent)
+                .singleElement()
+                .satisfies(frame -> assertThat(frame.acknowledged()).isOne());
     }
 
     @Test
@@ -149,8 +150,9 @@ class LinkEndTest {
         ToPeer large = message(1, LARGEST);
         end.send(large);
         end.flush(0);
-        assertThat(sent).singleElement().satisfies(frame -> assertThat(frame.payload())
-                .isEqualTo(new Payload.Whole(large)));
+        assertThat(sent)
+                .singleElement()
+                .satisfies(frame -> assertThat(frame.payload()).isEqualTo(new Payload.Whole(large)));
         List<ToPeer> received =
                 recording(true, new ArrayList<>()).receive(1, sent.get(0).payload(), 0, 0);
         assertThat(received).singleElement().isSameAs(large);
@@ -202,8 +204,10 @@ class LinkEndTest {
         }
         messages.forEach(end::send);
         end.flush(0);
-        assertThat(sent).hasSizeLessThan(30).allSatisfy(frame -> assertThat(((Payload.Piece) frame.payload()).bytes())
-                .hasSizeLessThanOrEqualTo(FRAME));
+        assertThat(sent)
+                .hasSizeLessThan(30)
+                .allSatisfy(frame ->
+                        assertThat(((Payload.Piece) frame.payload()).bytes()).hasSizeLessThanOrEqualTo(FRAME));
         LinkEnd<ToPeer, ToPeer> other = recording(false, new ArrayList<>());
         List<ToPeer> received = new ArrayList<>();
         sent.forEach(frame -> received.addAll(other.receive(frame.number(), frame.payload(), 0, 0)));

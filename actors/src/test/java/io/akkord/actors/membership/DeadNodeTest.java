@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Test;
 class DeadNodeTest {
 
     /** Each handshake that fails drops the queued messages, and does so long before a question times out. */
-    private final ActorSystem<Void> coordinator = system(
-            """
+    private final ActorSystem<Void> coordinator = system("""
             akka.remote.artery.advanced { handshake-timeout = 1s, outbound-restart-backoff = 50ms, outbound-max-restarts = 1000 }
             """);
 

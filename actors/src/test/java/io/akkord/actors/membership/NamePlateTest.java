@@ -59,9 +59,10 @@ class NamePlateTest {
         assertThat(misfit(first, second)).as("it has not started yet").isEmpty();
         startGateway(second);
         assertThat(misfit(second, second)).isEmpty();
-        assertThat(misfit(first, second)).hasValueSatisfying(why -> assertThat(why)
-                .contains("protocol 1", "protocol 2")
-                .contains("the cluster at " + Addresses.of(second.address())));
+        assertThat(misfit(first, second))
+                .hasValueSatisfying(why -> assertThat(why)
+                        .contains("protocol 1", "protocol 2")
+                        .contains("the cluster at " + Addresses.of(second.address())));
     }
 
     @Test
@@ -80,9 +81,11 @@ class NamePlateTest {
         assertThat(check.check(config(2), config(2))).isEqualTo(Valid.getInstance());
         assertThat(check.check(silent, config(1))).isEqualTo(Valid.getInstance());
         assertThat(check.check(config(1), config(2))).isInstanceOf(Invalid.class);
-        assertThat(check.check(silent, config(2))).isInstanceOfSatisfying(Invalid.class, invalid -> assertThat(
-                        invalid.errorMessages().mkString())
-                .contains("protocol 1", "protocol 2"));
+        assertThat(check.check(silent, config(2)))
+                .isInstanceOfSatisfying(
+                        Invalid.class,
+                        invalid ->
+                                assertThat(invalid.errorMessages().mkString()).contains("protocol 1", "protocol 2"));
         assertThat(check.requiredKeys().mkString()).isEqualTo(VersionAnnouncement.PROTOCOL);
     }
 
@@ -102,8 +105,11 @@ class NamePlateTest {
                 client -> new GatewayCommand.ToGraph("g", new GraphCommand.GetStatus(ActorRecipient.of(client))),
                 Duration.ofSeconds(30),
                 first.scheduler()));
-        assertThat(listed).isEqualTo(status).isInstanceOfSatisfying(ClientReply.Refused.class, refused -> assertThat(
-                        refused.message())
-                .contains("this client is Akkord (protocol 1)", "protocol 2"));
+        assertThat(listed)
+                .isEqualTo(status)
+                .isInstanceOfSatisfying(
+                        ClientReply.Refused.class,
+                        refused -> assertThat(refused.message())
+                                .contains("this client is Akkord (protocol 1)", "protocol 2"));
     }
 }

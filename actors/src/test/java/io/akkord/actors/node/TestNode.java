@@ -81,12 +81,10 @@ public final class TestNode implements AutoCloseable {
     }
 
     private static Config config(NodeSettings.Storage storage) {
-        return ConfigFactory.parseString(
-                        """
+        return ConfigFactory.parseString("""
                         akka.persistence.journal.leveldb.dir = "%s"
                         akka.persistence.snapshot-store.local.dir = "%s"
-                        """
-                                .formatted(storage.journal(), storage.snapshots()))
+                        """.formatted(storage.journal(), storage.snapshots()))
                 .withFallback(ConfigFactory.load());
     }
 

@@ -57,9 +57,11 @@ class TicklessSchedulerTest {
 
     @Test
     void theThreadSleepsThroughTheTicksInWhichNothingIsDue() {
-        long sleeps = Patience.get(after(300, () -> ManagementFactory.getThreadMXBean()
-                .getThreadInfo(Thread.currentThread().getId())
-                .getWaitedCount()));
+        long sleeps = Patience.get(after(
+                300,
+                () -> ManagementFactory.getThreadMXBean()
+                        .getThreadInfo(Thread.currentThread().getId())
+                        .getWaitedCount()));
 
         assertThat(sleeps).isLessThan(10);
     }

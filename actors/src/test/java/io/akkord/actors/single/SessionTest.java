@@ -139,8 +139,9 @@ class SessionTest {
         GraphHandle<String> open =
                 session.submit(Task.call(Ops::hold, "listed"), GraphOptions.DEFAULT.withId("listed-open"));
         Ops.gate("listed").awaitArrival();
-        Conditions.until(session.attach(new GraphId("listed-ended")), status -> status.state()
-                .isFinal());
+        Conditions.until(
+                session.attach(new GraphId("listed-ended")),
+                status -> status.state().isFinal());
         List<GraphStatus> graphs = Patience.get(session.recentGraphs());
         assertThat(graphs)
                 .anySatisfy(status -> assertThat(status.id().value()).isEqualTo("listed-open"))

@@ -290,8 +290,8 @@ public class CommitGateTest {
                 case SCATTER -> own.scatter(answer);
                 case OTHER_THREAD -> inOtherThread(() -> own.scatter(answer));
                 case VARIABLE_IN_OTHER_THREAD -> inOtherThread(() -> variable.set(answer));
-                case SESSION_OF_THE_PROGRAM_IN_OTHER_THREAD -> inOtherThread(
-                        () -> node.session().scatter(answer));
+                case SESSION_OF_THE_PROGRAM_IN_OTHER_THREAD ->
+                    inOtherThread(() -> node.session().scatter(answer));
                 case SESSION_OF_THE_PROGRAM -> node.session().scatter(answer);
             }
         }

@@ -114,9 +114,11 @@ class TracingTest {
 
     @Test
     void addedTasksChildGraphsAndEachTryAreInTheCallersTrace() throws Exception {
-        List<String> seen = inTrace('a', "01", () -> session.submit(
-                        "order", Task.call(TracingTest::workflow).withRetry(RetryPolicy.tries(2)))
-                .await());
+        List<String> seen = inTrace(
+                'a',
+                "01",
+                () -> session.submit("order", Task.call(TracingTest::workflow).withRetry(RetryPolicy.tries(2)))
+                        .await());
 
         assertThat(seen).allMatch(context -> context.matches("00-a{32}-\\w{16}-01 vendor=a b"));
         List<SpanData> spans = spansOf("order");
@@ -190,8 +192,11 @@ class TracingTest {
 
     @Test
     void aRoundOfAStreamIsNotTraced() {
-        assertThat(inTrace('e', "01", () -> session.submit("stream.s.0000000001", Task.call(TracingTest::context))
-                        .await()))
+        assertThat(inTrace(
+                        'e',
+                        "01",
+                        () -> session.submit("stream.s.0000000001", Task.call(TracingTest::context))
+                                .await()))
                 .isEmpty();
     }
 

@@ -86,8 +86,9 @@ public final class AkkordAutoConfiguration {
             case INLINE -> Akkord.inline();
             case LOCAL -> AkkordNode.startLocal(settings.config()).sessionOf(program);
             case CLUSTER -> ClusterClient.connect(settings.config(), List.of()).sessionOf(program);
-            case WORKER -> ClusterClient.connect(settings.ofClientBesideWorker(), List.of())
-                    .sessionOf(program);
+            case WORKER ->
+                ClusterClient.connect(settings.ofClientBesideWorker(), List.of())
+                        .sessionOf(program);
         };
     }
 

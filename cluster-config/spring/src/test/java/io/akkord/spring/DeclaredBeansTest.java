@@ -29,8 +29,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 @Timeout(120)
 public class DeclaredBeansTest {
 
-    private static final String SOURCE =
-            """
+    private static final String SOURCE = """
             import io.akkord.api.*; import io.akkord.spring.DeclaredBeansTest.*;
             public class NAME {
               private final Session akkord; private final Mailer mailer;
@@ -168,9 +167,11 @@ public class DeclaredBeansTest {
         });
         LocalOptions journal = LocalOptions.DEFAULT.withDirectory(directory.resolve("data"));
 
-        run("NewShop", "inline", spring -> assertThat(
-                        SpringWorkflows.replayer(spring).replayJournal(journal))
-                .isEqualTo(new WorkflowReplayer.Report(1, List.of())));
+        run(
+                "NewShop",
+                "inline",
+                spring -> assertThat(SpringWorkflows.replayer(spring).replayJournal(journal))
+                        .isEqualTo(new WorkflowReplayer.Report(1, List.of())));
         ADVISED.clear();
         run("NewShop", "local", spring -> {
             Session akkord = spring.getBean(Session.class);

@@ -163,8 +163,10 @@ class StarterTest {
     void editorsAreToldOfSettings() throws IOException {
         JsonNode metadata =
                 new ObjectMapper().readTree(new File("target/classes/META-INF/spring-configuration-metadata.json"));
-        assertThat(metadata.get("properties")).anySatisfy(property -> assertThat(property.toString())
-                .contains("akkord.worker.slots", "java.lang.Integer", "tasks that the worker runs concurrently"));
+        assertThat(metadata.get("properties"))
+                .anySatisfy(property -> assertThat(property.toString())
+                        .contains(
+                                "akkord.worker.slots", "java.lang.Integer", "tasks that the worker runs concurrently"));
         assertThat(metadata.get("hints").findValuesAsText("value")).contains("inline", "forget");
     }
 

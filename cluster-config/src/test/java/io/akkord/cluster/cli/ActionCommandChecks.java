@@ -158,8 +158,9 @@ abstract class ActionCommandChecks {
         until("status hiccups", "has failed 3 of 4 attempts");
         run("ada", "retry hiccups");
         assertThatThrownBy(graph::await)
-                .isInstanceOfSatisfying(TaskFailedException.class, failed -> assertThat(failed.attempt())
-                        .isEqualTo(4));
+                .isInstanceOfSatisfying(
+                        TaskFailedException.class,
+                        failed -> assertThat(failed.attempt()).isEqualTo(4));
         until("status hiccups", "FAILED");
         SERVICES_UP.add("hiccups");
         ok("retry hiccups");

@@ -77,14 +77,11 @@ class CommandLineTest {
     void aRoleAndCertificatesLeaveTheOtherProfilesOfAFile() throws Exception {
         String certs = directory.resolve("certs").toString();
         assertThat(CommandRun.of("certs", "--out", certs).code()).isZero();
-        String conf = Files.writeString(
-                        directory.resolve("akkord.conf"),
-                        """
+        String conf = Files.writeString(directory.resolve("akkord.conf"), """
                         akkord.profile = [coordinator, postgresql]
                         akkord.join = ["127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3"]
                         akkord.journal.postgresql.url = "of no database"
-                        """)
-                .toString();
+                        """).toString();
         String refused = "akkord.journal.postgresql.url is \"of no database\"";
         assertRefused(refused, "node", "--conf", conf, "--role", "coordinator");
         assertRefused(refused, "node", "--conf", conf, "--certs", certs);

@@ -41,10 +41,7 @@ class IgnoredSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     --role=coordinator | akkord.journal.postgresql.user = a | warning akkord.journal.postgresql.user (a.conf:1) has no effect
                     --profile=coordinator,postgresql | akkord.journal.backend = leveldb | warning the profile postgresql has no effect
                     --profile=coordinator,secure | akkord.tls.enabled = off | warning the profile secure has no effect

@@ -68,8 +68,7 @@ class NoSecretIsRepeatedTest {
         return """
                 akkord { profile = [coordinator, worker, postgresql], port = 0, http.port = 0, directory = "%s" }
                 akkord.journal.postgresql { url = "%s", password = %s }
-                """
-                .formatted(directory, URLS.get(1), MARK);
+                """.formatted(directory, URLS.get(1), MARK);
     }
 
     @Test

@@ -243,9 +243,10 @@ class OperatorCommandsTest {
         assertThat(json("journal", "list"))
                 .extracting(graph -> graph.get("graph").asText())
                 .containsExactly("asleep");
-        await(waiting, status -> status.message()
-                .filter(text -> text.contains("signal"))
-                .isPresent());
+        await(
+                waiting,
+                status ->
+                        status.message().filter(text -> text.contains("signal")).isPresent());
         assertThat(json("list", "--state", "waiting")).hasSize(1);
         assertThat(run("failures", "over").code()).isEqualTo(ExitCode.NOT_FOUND);
         ended(submit("over", Task.call(Math::abs, -2)));

@@ -25,13 +25,11 @@ import scala.concurrent.Future;
 @Timeout(60)
 class ActorSystemsTest {
 
-    private static final Config REMOTE = ConfigFactory.parseString(
-                    """
+    private static final Config REMOTE = ConfigFactory.parseString("""
                     akka.actor.provider = remote
                     akka.remote.warn-about-direct-use = off
                     akka.remote.artery { transport = tcp, canonical { hostname = "127.0.0.1", port = 0 } }
-                    """)
-            .withFallback(ConfigFactory.load());
+                    """).withFallback(ConfigFactory.load());
 
     private static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket()) {

@@ -52,10 +52,12 @@ public class SyncCountsTest {
         try (Session akkord = Akkord.local(directory)) {
             akkord.compute(effect(1));
 
-            assertSyncs("pure calls", () -> IntStream.range(0, TIMES)
-                    .forEach(i -> akkord.compute(Task.call(SyncCountsTest::down, i))));
-            assertSyncs("named effects", () -> IntStream.range(0, TIMES)
-                    .forEach(i -> akkord.compute("effect-" + i, effect(i))));
+            assertSyncs(
+                    "pure calls",
+                    () -> IntStream.range(0, TIMES).forEach(i -> akkord.compute(Task.call(SyncCountsTest::down, i))));
+            assertSyncs(
+                    "named effects",
+                    () -> IntStream.range(0, TIMES).forEach(i -> akkord.compute("effect-" + i, effect(i))));
             assertSyncs("steps by flatMap", () -> akkord.compute("chain", chain(TIMES)));
             assertSyncs("steps in a body", () -> akkord.compute("body", Task.call(SyncCountsTest::body, TIMES)));
         }

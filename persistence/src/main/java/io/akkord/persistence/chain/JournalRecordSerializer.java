@@ -49,8 +49,9 @@ public final class JournalRecordSerializer extends SerializerWithStringManifest 
         return switch (manifest) {
             case EVENT -> new JournalRecord(bytes);
             case SNAPSHOT -> snapshot(bytes);
-            default -> throw new NotSerializableException(
-                    "unknown manifest \"" + manifest + "\" of serializer " + IDENTIFIER + "; " + RepairAdvice.UPGRADE);
+            default ->
+                throw new NotSerializableException("unknown manifest \"" + manifest + "\" of serializer " + IDENTIFIER
+                        + "; " + RepairAdvice.UPGRADE);
         };
     }
 

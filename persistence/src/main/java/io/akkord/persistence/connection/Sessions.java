@@ -26,8 +26,7 @@ public final class Sessions {
     static final String IDLE_LIMIT = "idle_in_transaction_session_timeout = '20s'";
 
     /** A lower limit of the user stays in force. */
-    private static final String STATEMENT_LIMIT =
-            """
+    private static final String STATEMENT_LIMIT = """
             SELECT set_config(name, least(nullif(setting::int, 0), %s)::text, false)
             FROM pg_settings WHERE name = 'statement_timeout'""";
 

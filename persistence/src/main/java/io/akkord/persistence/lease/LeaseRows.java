@@ -17,36 +17,31 @@ public final class LeaseRows implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseRows.class);
 
     /** A row that was deleted comes back without a cluster, which tells its holder that it has lost the lease. */
-    private static final String RENEW =
-            """
+    private static final String RENEW = """
             INSERT INTO %s.coordinator_lease AS lease VALUES (?, ?, ?, ?, ?, ?, ?, clock_timestamp())
             ON CONFLICT (holder) DO UPDATE SET renewal = EXCLUDED.renewal, is_member = EXCLUDED.is_member,
               unreachable = EXCLUDED.unreachable, renewed_at = clock_timestamp()
             WHERE lease.renewal < EXCLUDED.renewal""";
 
-    private static final String READ =
-            """
+    private static final String READ = """
             SELECT holder, address, process, lease_millis, renewal, coalesce(cluster, ''), is_member, unreachable
             FROM %s.coordinator_lease ORDER BY admitted_at, holder""";
 
     /** The number of the renewal keeps a statement that was delayed from taking effect later. */
     private static final String UNCHANGED = " WHERE holder = ? AND renewal = ?";
 
-    private static final String FOUND =
-            """
+    private static final String FOUND = """
             WITH founded AS (
               INSERT INTO %1$s.current_cluster (id) SELECT ?
               WHERE NOT EXISTS (SELECT FROM %1$s.coordinator_lease WHERE cluster IS NOT NULL)
               ON CONFLICT (only_row) DO UPDATE SET id = EXCLUDED.id RETURNING id)
-            UPDATE %1$s.coordinator_lease SET cluster = founded.id, admitted_at = clock_timestamp() FROM founded"""
-                    + UNCHANGED;
+            UPDATE %1$s.coordinator_lease SET cluster = founded.id, admitted_at = clock_timestamp() FROM founded""" + UNCHANGED;
 
     private static final String ENTER =
             "UPDATE %s.coordinator_lease SET cluster = ?, admitted_at = clock_timestamp()" + UNCHANGED;
 
     /** A renewal lies in the future after the server's clock was set back. Waiting for a lock would endanger the own lease. */
-    private static final String EXPIRE =
-            """
+    private static final String EXPIRE = """
             DELETE FROM %1$s.coordinator_lease WHERE holder IN (
               SELECT holder FROM %1$s.coordinator_lease WHERE holder = ? AND renewal = ?
                 AND clock_timestamp() NOT BETWEEN renewed_at AND renewed_at + lease_millis * interval '1 ms'

@@ -114,7 +114,8 @@ public final class Ledger extends EventSourcedBehavior<Ledger.Command, GraphEven
         return newCommandHandlerBuilder()
                 .forAnyState()
                 .onCommand(
-                        Write.class, write -> Effect().persist(write.events()).thenRun(() -> {
+                        Write.class,
+                        write -> Effect().persist(write.events()).thenRun(() -> {
                             journal.committed();
                             write.done().tell(Done.getInstance());
                         }))

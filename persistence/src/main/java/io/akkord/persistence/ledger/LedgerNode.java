@@ -31,8 +31,7 @@ public final class LedgerNode implements AutoCloseable {
 
     /** One node for each of the directories; the first journal is {@code journal-0}. */
     public static LedgerNode start(List<Path> journals) {
-        StringBuilder config = new StringBuilder(
-                """
+        StringBuilder config = new StringBuilder("""
                 akka.loglevel = OFF
                 akka.stdout-loglevel = OFF
                 akka.logger-startup-timeout = 60s
@@ -42,15 +41,13 @@ public final class LedgerNode implements AutoCloseable {
                 akka.persistence.snapshot-store.local.snapshot-is-optional = true
                 """);
         for (int i = 0; i < journals.size(); i++) {
-            config.append(
-                    """
+            config.append("""
                     journal-%d = ${akka.persistence.journal.leveldb} {
                       class = %s
                       dir = %s, fsync = on, checksum = on
                       replay-filter.mode = fail, recovery-event-timeout = 10s
                     }
-                    """
-                            .formatted(i, LevelDbJournal.class.getName(), quoted(journals.get(i))));
+                    """.formatted(i, LevelDbJournal.class.getName(), quoted(journals.get(i))));
         }
         config.append("akka.persistence.snapshot-store.local.dir = %s\n"
                 .formatted(quoted(journals.get(0).resolveSibling("snapshots"))));

@@ -187,8 +187,9 @@ public final class GraphTransfer {
         HistoryVerifier<GraphEvent> verifier =
                 new HistoryVerifier<>(archive.persistenceId(), GraphEventSchema.INSTANCE, null);
         AtomicReference<Optional<GraphEvent.GraphCompleted>> end = new AtomicReference<>(Optional.empty());
-        archive.events().forEach(entry -> verifier.next(entry)
-                .ifPresent(stored -> end.updateAndGet(before -> GraphEvent.endAfter(stored.event(), before))));
+        archive.events()
+                .forEach(entry -> verifier.next(entry)
+                        .ifPresent(stored -> end.updateAndGet(before -> GraphEvent.endAfter(stored.event(), before))));
         return Objects.requireNonNull(end.get());
     }
 }

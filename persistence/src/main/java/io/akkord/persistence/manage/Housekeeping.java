@@ -222,8 +222,10 @@ public final class Housekeeping {
         Set<Integer> tasks =
                 draft.wanted().values().stream().map(TaskResult.InJournal::task).collect(toSet());
         Map<Integer, byte[]> values = new HashMap<>();
-        histories.forEach(id, GraphEventSchema.INSTANCE, stored -> InlineBatch.of(stored.event())
-                .collect(tasks, values));
+        histories.forEach(
+                id,
+                GraphEventSchema.INSTANCE,
+                stored -> InlineBatch.of(stored.event()).collect(tasks, values));
         return Optional.of(IndexCodec.encode(draft.with(values)));
     }
 

@@ -34,8 +34,9 @@ final class NeededFiles {
 
     void add(GraphId graph, List<String> programs) throws IOException {
         for (String program : programs) {
-            code.problem(program).ifPresentOrElse(leftOut, () -> code.of(program)
-                    .forEach(hash -> paths.add(CodeFiles.pathOf(hash))));
+            code.problem(program)
+                    .ifPresentOrElse(
+                            leftOut, () -> code.of(program).forEach(hash -> paths.add(CodeFiles.pathOf(hash))));
         }
         Optional<String> stream = StandingGraphs.streamOf(graph.value());
         if (stream.isPresent() && streams.add(stream.get())) {

@@ -168,8 +168,9 @@ final class StreamCopy {
     }
 
     private static Map<GraphId, Boolean> whichHaveEnded(List<GraphStatus> rounds) {
-        return rounds.stream().collect(Collectors.toMap(GraphStatus::id, round -> round.state()
-                .isFinal()));
+        return rounds.stream()
+                .collect(
+                        Collectors.toMap(GraphStatus::id, round -> round.state().isFinal()));
     }
 
     /** Returns what is wrong with the copy of the round. */

@@ -22,8 +22,7 @@ public record OutboxTable(IndexTables tables) {
     public static final Duration CLAIM_TIME = Duration.ofSeconds(10);
 
     /** Only the first pending row of a graph can be claimed, and starts come before signals. */
-    private static final String CLAIM =
-            """
+    private static final String CLAIM = """
             WITH chosen AS MATERIALIZED (%1$s FOR UPDATE SKIP LOCKED)
             UPDATE %%1$s.outbox SET tries = tries + 1, due = now() + interval '%2$d seconds'
             WHERE id = ANY (ARRAY(SELECT id FROM chosen)) AND %3$s IS NOT NULL
@@ -37,8 +36,7 @@ public record OutboxTable(IndexTables tables) {
             "SELECT id FROM %1$s.outbox AS own WHERE NOT refused AND due NOT BETWEEN now() AND now() + interval '1 minute'";
 
     /** The signals that were committed with a refused start must not reach another graph of that name. */
-    private static final String REFUSE =
-            """
+    private static final String REFUSE = """
             UPDATE %1$s.outbox AS other SET refused = TRUE,
               problem = CASE WHEN other.id = own.id THEN ? ELSE 'the start in its transaction was refused' END
             FROM %1$s.outbox AS own

@@ -21,8 +21,7 @@ public record AddedTables(String schema) {
             .map(table -> table.group(1))
             .toList();
 
-    private static final String WRITABLE =
-            """
+    private static final String WRITABLE = """
             SELECT tab.relname FROM pg_class AS tab JOIN pg_namespace AS place ON place.oid = tab.relnamespace
             WHERE place.nspname = '%s' AND tab.relkind = 'r'
               AND has_table_privilege(tab.oid, 'SELECT') AND has_table_privilege(tab.oid, 'INSERT')

@@ -15,25 +15,21 @@ record EventTable(JournalPool pool, IndexTables tables, Serialization serializat
     /** The events that are read at a time. Each has up to a megabyte. */
     static final int PAGE = 32;
 
-    static final String HIGHEST =
-            """
+    static final String HIGHEST = """
             SELECT sequence_number FROM %s.event_journal WHERE persistence_id = ?
             ORDER BY sequence_number DESC LIMIT 1""";
 
-    private static final String EVENTS =
-            """
+    private static final String EVENTS = """
             SELECT event_payload, event_ser_id, event_ser_manifest, sequence_number, coalesce(adapter_manifest, ''),
               writer, write_timestamp
             FROM %s.event_journal WHERE persistence_id = ? AND sequence_number BETWEEN ? AND ? AND NOT deleted
             ORDER BY sequence_number LIMIT ?""";
 
-    private static final String IDS =
-            """
+    private static final String IDS = """
             SELECT DISTINCT persistence_id FROM %s.event_journal WHERE persistence_id > ? AND NOT deleted
             ORDER BY 1 LIMIT 2000""";
 
-    private static final String DELETE =
-            """
+    private static final String DELETE = """
             WITH last AS (
               SELECT max(sequence_number) FROM %1$s.event_journal WHERE persistence_id = ? AND sequence_number <= ?),
             marked AS (

@@ -33,16 +33,14 @@ final class HistoryEnds {
     private static final String KEPT = " FROM %1$s.graph_state WHERE state <> 'DELETED'";
     private static final String SUMS = "SELECT " + BUCKET + ", sum(" + CHECKSUM + ")" + KEPT + " GROUP BY 1";
 
-    private static final String LAST_EVENT =
-            """
+    private static final String LAST_EVENT = """
             (SELECT ordering FROM %1$s.event_journal WHERE persistence_id = (? || graph) COLLATE "default"
               ORDER BY sequence_number DESC LIMIT 1)""";
 
     private static final String ALL = "SELECT graph, " + BUCKET + ", " + CHECKSUM + ", " + LAST_EVENT + KEPT;
     private static final String IN_BUCKETS = ALL + " AND " + BUCKET + " IN (SELECT unnest(?::int[]))";
 
-    private static final String WRITTEN = ALL + " AND graph = ANY "
-            + """
+    private static final String WRITTEN = ALL + " AND graph = ANY " + """
             (ARRAY(SELECT DISTINCT substr(persistence_id, ?) COLLATE "C" FROM %1$s.event_journal
               WHERE ordering > ? AND ordering <= ?))""";
 

@@ -13,8 +13,7 @@ import java.util.Optional;
 /** The tables of the index of graphs in a schema, and what both coordinators and tools do with them. */
 public record IndexTables(String schema) {
 
-    private static final String CREATE =
-            """
+    private static final String CREATE = """
             -- Whether each graph that has a history is open or has ended. It is written in the same commit as the events.
             CREATE TABLE IF NOT EXISTS %1$s.graph_state (
               graph VARCHAR(255) COLLATE "C" PRIMARY KEY,
@@ -42,8 +41,7 @@ public record IndexTables(String schema) {
      * A condition: the tables exist, and this user may write them. It reads the system catalogue with the snapshot of its
      * statement.
      */
-    static final String ARE_USABLE =
-            """
+    static final String ARE_USABLE = """
             (SELECT count(*) = 3 FROM pg_class AS tab JOIN pg_namespace AS place ON place.oid = tab.relnamespace
               WHERE place.nspname = '%1$s' AND tab.relname IN ('graph_state', 'graph_name', 'graph_index')
                 AND has_table_privilege(tab.oid, 'SELECT') AND has_table_privilege(tab.oid, 'INSERT')

@@ -34,8 +34,7 @@ record InsertShape(boolean isBatch, boolean begins, boolean continues, Index ind
     static final List<String> COLUMNS =
             List.of("varchar", "int8", "varchar", "varchar", "varchar", "varchar", "int8", "int4", "int4");
 
-    private static final String APPEND =
-            """
+    private static final String APPEND = """
             WITH accepted AS (
               SELECT * FROM %2$s AS new (id, first, writer, follows, graph, state, ended_millis, low, high) WHERE %3$s),
             appended AS (
@@ -45,14 +44,12 @@ record InsertShape(boolean isBatch, boolean begins, boolean continues, Index ind
               FROM accepted, unnest((?::bytea[])[low:high]) WITH ORDINALITY AS event (payload, place))%6$s
             SELECT id FROM accepted""";
 
-    private static final String STATES =
-            """
+    private static final String STATES = """
             , indexed AS (
               INSERT INTO %1$s.graph_state SELECT graph, state, ended_millis FROM accepted WHERE state <> ''
               ON CONFLICT (graph) DO UPDATE SET state = excluded.state, ended_millis = excluded.ended_millis)""";
 
-    private static final String FOLLOWS =
-            """
+    private static final String FOLLOWS = """
             new.follows = (SELECT old.writer FROM %1$s.event_journal AS old
               WHERE old.persistence_id = new.id AND old.sequence_number = new.first - 1 %2$s)""";
 

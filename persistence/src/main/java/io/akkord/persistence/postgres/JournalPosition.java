@@ -22,8 +22,7 @@ record JournalPosition(String server, String snapshot, long ordering, List<Strin
     static final JournalPosition START = new JournalPosition("", "", 0, List.of());
 
     /** A crash resets the statistics. A standby does not see the locks of writers, so it counts as a new server each time. */
-    private static final String NOW =
-            """
+    private static final String NOW = """
             SELECT concat(pg_postmaster_start_time(), (SELECT stats_reset FROM pg_stat_bgwriter),
                 CASE WHEN pg_is_in_recovery() THEN clock_timestamp() END),
               txid_current_snapshot()::text,

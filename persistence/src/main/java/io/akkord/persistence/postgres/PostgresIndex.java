@@ -31,15 +31,13 @@ public final class PostgresIndex implements GraphIndex {
 
     private static final String FREE_NAME = "DELETE FROM %s.graph_name WHERE graph = ? AND ended_millis <= ?";
 
-    private static final String IS_UNUSED =
-            """
+    private static final String IS_UNUSED = """
             SELECT (SELECT 1 FROM %1$s.event_journal WHERE persistence_id = ? ORDER BY sequence_number LIMIT 1) IS NULL
                 AND (SELECT 1 FROM %1$s.graph_name WHERE graph = ?) IS NULL""";
     private static final String USED =
             "UPDATE %s.graph_state SET ended_millis = ? WHERE graph = ? AND ended_millis BETWEEN 1 AND ?";
 
-    private static final String EVENTS =
-            """
+    private static final String EVENTS = """
             SELECT sequence_number, event_ser_id, event_payload, writer, write_timestamp,
               (SELECT max(sequence_number) FROM %1$s.event_journal WHERE persistence_id = ?)
             FROM %1$s.event_journal WHERE persistence_id = ? AND sequence_number >= ? AND NOT deleted
@@ -47,8 +45,7 @@ public final class PostgresIndex implements GraphIndex {
             ORDER BY sequence_number LIMIT ?""";
 
     /** The result says whether the history ends where its supervisor believes. */
-    private static final String ERASE =
-            """
+    private static final String ERASE = """
             WITH head AS (SELECT coalesce(max(sequence_number), 0) = ? AS is_current
                           FROM %1$s.event_journal WHERE persistence_id = ?),
             state AS (DELETE FROM %1$s.graph_state USING head WHERE is_current AND graph = ? AND state = 'DELETED'),
@@ -56,13 +53,11 @@ public final class PostgresIndex implements GraphIndex {
             SELECT is_current FROM head""";
 
     /** The second condition spares a record that was replaced meanwhile. */
-    private static final String EXPIRE =
-            """
+    private static final String EXPIRE = """
             DELETE FROM %1$s.graph_name WHERE ended_millis < ? AND graph IN
               (SELECT graph FROM %1$s.graph_name WHERE ended_millis < ? ORDER BY ended_millis LIMIT ?)""";
 
-    private static final String RESTING =
-            """
+    private static final String RESTING = """
             SELECT kept.graph, kept.entry
             FROM unnest(?::varchar[], ?::varchar[]) AS wanted (graph, history)
             JOIN %1$s.graph_index AS kept ON kept.graph = wanted.graph COLLATE "C"

@@ -49,27 +49,34 @@ public final class PostgresProblems {
         String said = Redaction.message(firstLine(cause.getMessage()), access.url());
         // PgBouncer reports all its errors as violations of the protocol.
         return switch (state.equals("08P01") && said.contains("authentication failed") ? "28P01" : state) {
-            case "28P01", "28000" -> "the server rejected the login of user " + access.user() + " (" + said + "); set "
-                    + SETTINGS + "user, and the password in the environment variable AKKORD_POSTGRESQL_PASSWORD";
-            case "08004" -> "the server asks the user " + access.user() + " for a password, but none is set (" + said
-                    + "); set the environment variable AKKORD_POSTGRESQL_PASSWORD";
-            case "3D000" -> "there is no such database (" + said + "); create it, or set " + SETTINGS
-                    + "url to another";
-            case NO_RIGHT -> "the user " + access.user() + " may not read and write the journal (" + said
-                    + "); its owner can grant that: " + grants(access);
+            case "28P01", "28000" ->
+                "the server rejected the login of user " + access.user() + " (" + said + "); set " + SETTINGS
+                        + "user, and the password in the environment variable AKKORD_POSTGRESQL_PASSWORD";
+            case "08004" ->
+                "the server asks the user " + access.user() + " for a password, but none is set (" + said
+                        + "); set the environment variable AKKORD_POSTGRESQL_PASSWORD";
+            case "3D000" ->
+                "there is no such database (" + said + "); create it, or set " + SETTINGS + "url to another";
+            case NO_RIGHT ->
+                "the user " + access.user() + " may not read and write the journal (" + said
+                        + "); its owner can grant that: " + grants(access);
             case READ_ONLY -> "the server is read-only (" + said + "); specify the primary";
             case "42P01", "3F000" -> missingSchema(access);
             case DUPLICATE -> "another process wrote to it concurrently (" + said + "); try again";
-            case "57014", "55P03" -> "the server cancelled a statement (" + said
-                    + "); try again, and check for long locks and the user's statement_timeout and lock_timeout";
-            case "53300" -> "the server has no connection left (" + said + "); raise its max_connections, or lower "
-                    + SETTINGS + "connections";
-            default -> isOutage(cause)
-                    ? said.contains("targetServerType")
-                            ? "no server there accepts writes, only standbys answer; specify the primary, or"
-                                    + " all of them:" + " jdbc:postgresql://one:5432,other:5432/database"
-                            : "no server answers there (" + said + "); is it running, and is " + SETTINGS + "url right?"
-                    : said + " (SQL state " + state + ")";
+            case "57014", "55P03" ->
+                "the server cancelled a statement (" + said
+                        + "); try again, and check for long locks and the user's statement_timeout and lock_timeout";
+            case "53300" ->
+                "the server has no connection left (" + said + "); raise its max_connections, or lower " + SETTINGS
+                        + "connections";
+            default ->
+                isOutage(cause)
+                        ? said.contains("targetServerType")
+                                ? "no server there accepts writes, only standbys answer; specify the primary, or"
+                                        + " all of them:" + " jdbc:postgresql://one:5432,other:5432/database"
+                                : "no server answers there (" + said + "); is it running, and is " + SETTINGS
+                                        + "url right?"
+                        : said + " (SQL state " + state + ")";
         };
     }
 

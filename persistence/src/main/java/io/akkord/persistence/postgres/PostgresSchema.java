@@ -28,8 +28,7 @@ public final class PostgresSchema implements StoredVersion {
     private static final int OLDEST_SERVER = 120_000;
 
     /** Every kind of change that a coordinator makes. */
-    private static final String TRIAL =
-            """
+    private static final String TRIAL = """
             INSERT INTO %1$s.event_journal (persistence_id, sequence_number, writer, event_ser_id, event_ser_manifest,
               event_payload) VALUES ('%2$s', 1, '', 0, '', '') RETURNING ordering;
             UPDATE %1$s.event_journal SET deleted = TRUE WHERE persistence_id = '%2$s';
@@ -39,8 +38,7 @@ public final class PostgresSchema implements StoredVersion {
             UPDATE %1$s.snapshot SET created = 1 WHERE persistence_id = '%2$s';
             DELETE FROM %1$s.snapshot WHERE persistence_id = '%2$s'""";
 
-    private static final String INDEX_TRIAL =
-            """
+    private static final String INDEX_TRIAL = """
             INSERT INTO %1$s.graph_state VALUES ('%2$s', '', 0) ON CONFLICT (graph) DO UPDATE SET ended_millis = 1;
             DELETE FROM %1$s.graph_state WHERE graph = '%2$s';
             INSERT INTO %1$s.graph_name VALUES ('%2$s', 0, '') ON CONFLICT (graph) DO UPDATE SET ended_millis = 1;

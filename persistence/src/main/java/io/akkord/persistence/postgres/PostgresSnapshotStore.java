@@ -18,8 +18,7 @@ public final class PostgresSnapshotStore extends SnapshotStore {
             "SELECT snapshot_payload, snapshot_ser_id, snapshot_ser_manifest, sequence_number, created" + MATCHING
                     + " ORDER BY sequence_number DESC LIMIT 1";
 
-    private static final String SAVE =
-            """
+    private static final String SAVE = """
             INSERT INTO %s.snapshot (persistence_id, sequence_number, created, snapshot_ser_id, snapshot_ser_manifest,
               snapshot_payload) VALUES (?, ?, ?, ?, ?, ?)
             ON CONFLICT (persistence_id, sequence_number) DO UPDATE SET created = excluded.created,
@@ -37,9 +36,9 @@ public final class PostgresSnapshotStore extends SnapshotStore {
         IndexTables.Row<SelectedSnapshot> reader = row -> new SelectedSnapshot(
                 new SnapshotMetadata(id, row.getLong(4), row.getLong(5)),
                 database.events().payload(row));
-        return PostgresJournal.toScala(
-                database.events().query(LOAD, reader, values(id, criteria)).thenApply(found -> found.stream()
-                        .findFirst()));
+        return PostgresJournal.toScala(database.events()
+                .query(LOAD, reader, values(id, criteria))
+                .thenApply(found -> found.stream().findFirst()));
     }
 
     @Override

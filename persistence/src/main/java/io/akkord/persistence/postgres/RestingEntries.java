@@ -26,8 +26,7 @@ final class RestingEntries {
     private static final int DELAY_MILLIS = 20;
     private static final int MAX_BATCH = 1000;
 
-    private static final String STORE =
-            """
+    private static final String STORE = """
             WITH accepted AS (
               SELECT * FROM unnest(?::varchar[], ?::varchar[], ?::bigint[], ?::bytea[]) AS new (id, graph, number, entry)
               WHERE number = (SELECT sequence_number FROM %1$s.event_journal WHERE persistence_id = new.id

@@ -28,8 +28,7 @@ public record StateTable(IndexTables tables) {
             "SELECT DISTINCT persistence_id FROM %s.event_journal WHERE persistence_id > ? ORDER BY 1 LIMIT ?";
 
     /** The last record of each history that shows its state, and whether it is the first one that is stored. */
-    private static final String LAST_SHOWN =
-            """
+    private static final String LAST_SHOWN = """
             SELECT wanted.id, shown.event_payload, NOT EXISTS (SELECT FROM %1$s.event_journal
                 WHERE persistence_id = wanted.id AND sequence_number = shown.sequence_number - 1 AND NOT deleted)
             FROM unnest(?::varchar[]) AS wanted (id), LATERAL (
@@ -43,8 +42,7 @@ public record StateTable(IndexTables tables) {
     private static final String INSERT =
             "INSERT INTO %s.graph_state SELECT * FROM unnest(?::varchar[], ?::varchar[], ?::bigint[])";
 
-    private static final String DELETE_ORPHANS =
-            """
+    private static final String DELETE_ORPHANS = """
             DELETE FROM %1$s.graph_state WHERE NOT EXISTS
               (SELECT FROM %1$s.event_journal WHERE persistence_id = (? || graph) COLLATE "default")""";
 

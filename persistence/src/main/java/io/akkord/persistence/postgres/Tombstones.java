@@ -27,15 +27,13 @@ import java.util.stream.Stream;
  */
 record Tombstones(IndexTables tables) {
 
-    private static final String LAST_RECORDS =
-            """
+    private static final String LAST_RECORDS = """
             SELECT old.persistence_id, old.writer, old.event_payload
             FROM unnest(?::varchar[], ?::bigint[]) AS new (id, number)
             JOIN %1$s.event_journal AS old ON old.persistence_id = new.id AND old.sequence_number = new.number - 1""";
 
     /** The primary key decides between a tombstone and an event that somebody appends at the same moment. */
-    private static final String GIVE_UP =
-            """
+    private static final String GIVE_UP = """
             WITH new AS (
               SELECT * FROM unnest(?::varchar[], ?::bigint[], ?::bytea[], ?::varchar[], ?::varchar[], ?::varchar[],
                   ?::bigint[], ?::bigint[], ?::bytea[])
@@ -57,8 +55,7 @@ record Tombstones(IndexTables tables) {
             SELECT id FROM appended""";
 
     /** Begins a statement: {@code buried} has those of the graphs whose tombstones are in the journal. */
-    private static final String BURIED =
-            """
+    private static final String BURIED = """
             WITH buried AS (
               SELECT * FROM unnest(?::varchar[], ?::bigint[], ?::bytea[], ?::varchar[], ?::boolean[])
                 AS wanted (id, number, payload, graph, stays)
@@ -66,22 +63,19 @@ record Tombstones(IndexTables tables) {
                 WHERE persistence_id = wanted.id AND sequence_number = wanted.number)),
             """;
 
-    private static final String DELETE_EVENTS = BURIED
-            + """
+    private static final String DELETE_EVENTS = BURIED + """
             snapshots AS (
               DELETE FROM %1$s.snapshot USING buried WHERE persistence_id = buried.id AND sequence_number <= buried.number)
             DELETE FROM %1$s.event_journal USING buried
             WHERE persistence_id = buried.id AND sequence_number < buried.number""";
 
-    private static final String LOCK = BURIED
-            + """
+    private static final String LOCK = BURIED + """
             locked AS (
               SELECT FROM %1$s.event_journal JOIN buried ON persistence_id = buried.id AND sequence_number = buried.number
               FOR UPDATE OF event_journal)
             SELECT count(*) FROM locked""";
 
-    private static final String FORGET = BURIED
-            + """
+    private static final String FORGET = BURIED + """
             gone AS (
               SELECT * FROM buried WHERE number = (SELECT max(sequence_number) FROM %1$s.event_journal
                 WHERE persistence_id = buried.id)),
@@ -92,14 +86,12 @@ record Tombstones(IndexTables tables) {
 
     private static final int SEARCHED_AT_A_TIME = 2000;
 
-    private static final String PAGE =
-            """
+    private static final String PAGE = """
             SELECT max(ordering), min(write_timestamp)
             FROM (SELECT ordering, write_timestamp FROM %s.event_journal WHERE ordering > ? ORDER BY ordering LIMIT ?) AS page""";
 
     /** No tombstone has 512 bytes. */
-    private static final String ONLY_EVENTS =
-            """
+    private static final String ONLY_EVENTS = """
             SELECT sequence_number, event_ser_id, event_payload, writer, write_timestamp, persistence_id
             FROM %1$s.event_journal AS old
             WHERE ordering > ? AND ordering <= ? AND write_timestamp < ? AND NOT deleted AND octet_length(event_payload) < 512

@@ -18,8 +18,7 @@ final class OrphanSweep {
     private static final long PAUSE_NANOS = TimeUnit.HOURS.toNanos(6);
 
     /** Sweeps one page of folders, and returns the last of them. */
-    private static final String PAGE =
-            """
+    private static final String PAGE = """
         WITH page AS (
           SELECT folder, max(written) AS written FROM %1$s.stored_file WHERE folder > ?
           GROUP BY folder ORDER BY folder LIMIT 500),

@@ -28,13 +28,11 @@ public final class PostgresRows implements FileRows, RowFolders {
     /** A coordinator with a configured store looks this often whether another one has begun to use the table. */
     private static final long RECHECK_NANOS = 1_000_000_000L;
 
-    private static final String READ =
-            """
+    private static final String READ = """
         SELECT octet_length(content), xmin::text::bigint, substring(content FROM ? FOR ?)
         FROM %s.stored_file WHERE folder = ? AND name = ?""";
 
-    private static final String WRITE =
-            """
+    private static final String WRITE = """
         WITH fence AS (SELECT FROM %1$s.stored_file WHERE folder = ? AND name = ?),
         stored AS (
           INSERT INTO %1$s.stored_file (folder, name, content) SELECT ?, ?, ? WHERE NOT EXISTS (SELECT FROM fence)

@@ -28,9 +28,11 @@ public interface JournalStore extends AutoCloseable {
 
     /** As {@link #forEach}, for the events behind one. */
     default void forEachBehind(String persistenceId, long number, Consumer<JournalEntry> consumer) {
-        forEach(persistenceId, entry -> Optional.of(entry)
-                .filter(it -> it.sequenceNumber() > number)
-                .ifPresent(consumer));
+        forEach(
+                persistenceId,
+                entry -> Optional.of(entry)
+                        .filter(it -> it.sequenceNumber() > number)
+                        .ifPresent(consumer));
     }
 
     /**

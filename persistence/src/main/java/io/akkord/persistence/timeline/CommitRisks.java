@@ -11,8 +11,7 @@ import java.util.List;
 public final class CommitRisks {
 
     /** Every user may read this much of the views. A logical subscriber is no standby. */
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
         SELECT current_setting('fsync'), current_setting('synchronous_commit'), current_setting('synchronous_standby_names'),
           (SELECT count(*) FROM pg_stat_replication AS sender WHERE application_name NOT IN ('pg_basebackup', 'pg_receivewal')
             AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE active_pid = sender.pid AND slot_type = 'logical')),

@@ -14,14 +14,12 @@ public record TimelineTable(String schema) {
     private static final String IS_VALID =
             "old.server_start = pg_postmaster_start_time() AND old.xmin::text::bigint = old.written_by & 4294967295";
 
-    private static final String IS_USABLE =
-            """
+    private static final String IS_USABLE = """
         SELECT 1 FROM to_regclass('%s.journal_timeline') AS tab
         WHERE has_table_privilege(tab, 'SELECT') AND has_table_privilege(tab, 'INSERT') AND has_table_privilege(tab, 'UPDATE')""";
 
     /** Of several coordinators that find no valid row, the first one chooses the id. */
-    private static final String BEGIN =
-            """
+    private static final String BEGIN = """
         INSERT INTO %s.journal_timeline AS old VALUES (TRUE, %s, pg_postmaster_start_time(), txid_current())
         ON CONFLICT (single) DO UPDATE SET id = CASE WHEN %s THEN old.id ELSE excluded.id END,
           server_start = excluded.server_start, written_by = excluded.written_by

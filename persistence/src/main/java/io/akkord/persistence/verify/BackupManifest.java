@@ -54,8 +54,9 @@ public record BackupManifest(long journal, Map<String, Long> stateFiles, List<St
         flaws.forEach(flaw -> lines.add("flaw " + flaw.replaceAll("\\R", " ")));
         unaligned.forEach(id -> lines.add("unaligned " + id.replaceAll("\\R", " ")));
         lines.add("end " + digest(lines));
-        DurableFiles.write(directory.resolveSibling(FILE), file -> Channels.newOutputStream(file)
-                .write(bytes(lines)));
+        DurableFiles.write(
+                directory.resolveSibling(FILE),
+                file -> Channels.newOutputStream(file).write(bytes(lines)));
     }
 
     /** The manifest beside the directory of these histories, if there is one that applies. Damage to the file is a flaw. */

@@ -42,13 +42,15 @@ final class StateCheck {
 
     private void run(Predicate<String> wanted) {
         try {
-            histories.states().ifPresent(states -> Stream.concat(
-                            histories.persistenceIds().stream().filter(GraphHistories::isGraph),
-                            states.keySet().stream().map(GraphHistories::idOfKey))
-                    .distinct()
-                    .filter(wanted)
-                    .sorted()
-                    .forEach(id -> check(id, Optional.ofNullable(states.get(GraphHistories.keyOf(id))))));
+            histories
+                    .states()
+                    .ifPresent(states -> Stream.concat(
+                                    histories.persistenceIds().stream().filter(GraphHistories::isGraph),
+                                    states.keySet().stream().map(GraphHistories::idOfKey))
+                            .distinct()
+                            .filter(wanted)
+                            .sorted()
+                            .forEach(id -> check(id, Optional.ofNullable(states.get(GraphHistories.keyOf(id))))));
         } catch (UncheckedIOException e) {
             findings.accept(new Finding.State("", "the states of graphs cannot be read: " + e.getMessage() + advice));
         }

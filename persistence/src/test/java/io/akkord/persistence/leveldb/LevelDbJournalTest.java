@@ -115,8 +115,7 @@ class LevelDbJournalTest {
 
     /** An actor system whose root has the behavior, as soon as it has a journal. */
     private ActorSystem<String> start(Behavior<String> behavior, String adapters) {
-        Config config = ConfigFactory.parseString(
-                """
+        Config config = ConfigFactory.parseString("""
                 akka.loglevel = OFF
                 akka.stdout-loglevel = OFF
                 akka.persistence.journal.plugin = akka.persistence.journal.leveldb
@@ -124,8 +123,7 @@ class LevelDbJournalTest {
                   dir = "%s"
                   %s
                 }
-                """
-                        .formatted(directory.resolve("journal"), adapters));
+                """.formatted(directory.resolve("journal"), adapters));
         Behavior<String> root = Behaviors.setup(context -> {
             LevelDbJournal.start(context.getSystem(), () -> {});
             return behavior;
@@ -323,13 +321,11 @@ class LevelDbJournalTest {
         end(first);
 
         CompletableFuture<Integer> held = new CompletableFuture<>();
-        ActorSystem<String> second = start(
-                new Notes(held, new CompletableFuture<>()),
-                """
+        ActorSystem<String> second =
+                start(new Notes(held, new CompletableFuture<>()), """
                 event-adapters.holding = "%s"
                 event-adapter-bindings."java.lang.String" = holding
-                """
-                        .formatted(Holding.class.getName()));
+                """.formatted(Holding.class.getName()));
         Holding.READING.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         second.terminate();
         CompletableFuture<?> ended = second.getWhenTerminated().toCompletableFuture();

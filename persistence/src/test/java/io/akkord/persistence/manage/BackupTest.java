@@ -106,10 +106,12 @@ class BackupTest {
 
         @Override
         public long highestSequenceNumber(String id) {
-            return ends.computeIfAbsent(id, first -> histories.getOrDefault(id, List.of()).stream()
-                    .mapToLong(JournalEntry::sequenceNumber)
-                    .max()
-                    .orElse(0));
+            return ends.computeIfAbsent(
+                    id,
+                    first -> histories.getOrDefault(id, List.of()).stream()
+                            .mapToLong(JournalEntry::sequenceNumber)
+                            .max()
+                            .orElse(0));
         }
 
         @Override

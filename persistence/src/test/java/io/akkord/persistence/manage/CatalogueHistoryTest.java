@@ -55,8 +55,9 @@ class CatalogueHistoryTest {
             assertThat(read().events()).singleElement().returns((long) number, event -> event.number());
         }
         assertThat(read().events().get(0).event())
-                .isInstanceOfSatisfying(CatalogueEvent.CatalogueRestated.class, restated -> assertThat(restated.open())
-                        .containsExactly("graph-1", "graph-2", "graph-3"));
+                .isInstanceOfSatisfying(
+                        CatalogueEvent.CatalogueRestated.class,
+                        restated -> assertThat(restated.open()).containsExactly("graph-1", "graph-2", "graph-3"));
     }
 
     @Test
@@ -70,7 +71,8 @@ class CatalogueHistoryTest {
 
         assertThat(read().damage()).isEmpty();
         assertThat(read().events().get(0).event())
-                .isInstanceOfSatisfying(CatalogueEvent.CatalogueRestated.class, restated -> assertThat(restated.open())
-                        .containsExactly("other"));
+                .isInstanceOfSatisfying(
+                        CatalogueEvent.CatalogueRestated.class,
+                        restated -> assertThat(restated.open()).containsExactly("other"));
     }
 }

@@ -56,8 +56,9 @@ class EventRendererTest {
             for (boolean full : new boolean[] {false, true}) {
                 String json = renderer.json(stored(event.getClass()), full);
                 assertThat(json).doesNotContain("\n");
-                new ObjectMapper().readTree(json).forEach(field -> assertThat(field.isObject())
-                        .isFalse());
+                new ObjectMapper()
+                        .readTree(json)
+                        .forEach(field -> assertThat(field.isObject()).isFalse());
             }
         }
     }

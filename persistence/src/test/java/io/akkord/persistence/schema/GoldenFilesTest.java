@@ -62,9 +62,10 @@ class GoldenFilesTest {
     /** Otherwise the branch above could hide that a type is not written at all in the version it should be. */
     @Test
     void theNewestVersionOfEachTypeIsWritten() {
-        SampleEvents.fourthVersion().forEach(event -> assertThat(
-                        GraphEventSchema.INSTANCE.encode(event).version())
-                .isEqualTo(4));
+        SampleEvents.fourthVersion()
+                .forEach(event -> assertThat(
+                                GraphEventSchema.INSTANCE.encode(event).version())
+                        .isEqualTo(4));
     }
 
     @Test

@@ -189,12 +189,11 @@ final class CronFields {
     }
 
     private IllegalArgumentException unfit(Field field, String item) {
-        String relative =
-                switch (field) {
-                    case DAY -> ", L, L-3, LW, 15W";
-                    case WEEKDAY -> ", MON#1, FRIL";
-                    default -> "";
-                };
+        String relative = switch (field) {
+            case DAY -> ", L, L-3, LW, 15W";
+            case WEEKDAY -> ", MON#1, FRIL";
+            default -> "";
+        };
         return refusal("its " + field.name().toLowerCase(Locale.ROOT) + " has \"" + item + "\"; specify " + field.least
                 + " to " + field.most + " as *, 5, 1-5, */2" + relative + " or a list of these");
     }

@@ -173,8 +173,9 @@ public final class Saga {
     }
 
     private void commit() {
-        concurrent.stream().filter(step -> !step.isAwaited()).forEach(step -> step.handle()
-                .await());
+        concurrent.stream()
+                .filter(step -> !step.isAwaited())
+                .forEach(step -> step.handle().await());
         if (!undos.isEmpty()) {
             session.commit();
         }

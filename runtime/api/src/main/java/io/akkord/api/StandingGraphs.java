@@ -106,9 +106,10 @@ public final class StandingGraphs {
                 throw new GraphRejectedException("stream " + stream
                         + " is not running; resume it first, or start it from a session that has the new values");
             }
-            rounds.stream().filter(round -> !round.state().isFinal()).forEach(round -> reassignRound(
-                            session.attach(round.id()), change, by)
-                    .ifPresent(status -> changed.put(round.id(), status)));
+            rounds.stream()
+                    .filter(round -> !round.state().isFinal())
+                    .forEach(round -> reassignRound(session.attach(round.id()), change, by)
+                            .ifPresent(status -> changed.put(round.id(), status)));
         }
     }
 
@@ -116,8 +117,9 @@ public final class StandingGraphs {
     @Experimental
     public static Optional<GraphStatus> reassignRound(GraphHandle<?> round, Sharing change, String by) {
         try {
-            return Results.await(
-                    round.reassign(change, by).thenApply(Optional::of).exceptionallyCompose(refused -> round.status()
+            return Results.await(round.reassign(change, by)
+                    .thenApply(Optional::of)
+                    .exceptionallyCompose(refused -> round.status()
                             .thenCompose(now -> now.state().isFinal()
                                     ? CompletableFuture.completedStage(Optional.empty())
                                     : CompletableFuture.failedStage(refused))));

@@ -66,11 +66,14 @@ public record SweepReport(int points, int runs, int excused, List<Violation> vio
         violations.stream().findFirst().ifPresent(first -> text.append("\n\n").append(first));
         if (violations.size() > 1) {
             text.append("\n\nOther runs that went wrong:");
-            violations.stream().skip(1).limit(LISTED).forEach(next -> text.append("\n  ")
-                    .append(next.situation())
-                    .append(" (")
-                    .append(next.replay())
-                    .append(')'));
+            violations.stream()
+                    .skip(1)
+                    .limit(LISTED)
+                    .forEach(next -> text.append("\n  ")
+                            .append(next.situation())
+                            .append(" (")
+                            .append(next.replay())
+                            .append(')'));
         }
         return text + (violations.size() > LISTED + 1 ? "\n  and " + (violations.size() - LISTED - 1) + " more" : "");
     }

@@ -16,10 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ScheduleTimesTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             0 3 * * *         | Z             | 2027-01-01T03:00:00Z | 2027-01-02T03:00:00Z
             */20 * * * * *    | Z             | 2027-01-01T00:00:41Z | 2027-01-01T00:01:00Z
             5/30 8-9 * * *    | Z             | 2027-01-01T09:05:00Z | 2027-01-01T09:35:00Z
@@ -65,10 +62,7 @@ class ScheduleTimesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             0 3 * *      | use five fields
             60 * * * *   | its minute has "60"
             */90 * * * * | its minute has "*/90"
@@ -93,10 +87,7 @@ class ScheduleTimesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             0 0 L * *       | 2028-02-01 | 2028-02-29
             0 0 L-30 * *    | 2027-01-02 | 2027-03-01
             0 0 1W * *      | 2027-04-02 | 2027-05-03

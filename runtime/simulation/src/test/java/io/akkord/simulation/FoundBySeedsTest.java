@@ -29,10 +29,11 @@ class FoundBySeedsTest {
     Stream<DynamicTest> whatOnceWasWrongStaysRight() {
         Soak soak = new Soak(FaultSet.ALL);
         return FAULTS.entrySet().stream()
-                .map(fault -> DynamicTest.dynamicTest(fault.getKey(), () -> assertThat(
-                                soak.run(fault.getValue()).violation())
-                        .as(soak.commandFor(fault.getValue()))
-                        .isEmpty()));
+                .map(fault -> DynamicTest.dynamicTest(
+                        fault.getKey(),
+                        () -> assertThat(soak.run(fault.getValue()).violation())
+                                .as(soak.commandFor(fault.getValue()))
+                                .isEmpty()));
     }
 
     @Test

@@ -83,7 +83,8 @@ class MutantsTest {
         MutantCatalogue.all().forEach(mutant -> mutants.put(mutant.name(), mutant));
         return KILLS.stream()
                 .map(kill -> DynamicTest.dynamicTest(
-                        kill.mutant(), () -> assertThat(MutantHunt.tryOne(mutants.get(kill.mutant()), kill.seed()))
+                        kill.mutant(),
+                        () -> assertThat(MutantHunt.tryOne(mutants.get(kill.mutant()), kill.seed()))
                                 .get()
                                 .extracting(find -> find.violation().invariant())
                                 .isEqualTo(kill.invariant())));

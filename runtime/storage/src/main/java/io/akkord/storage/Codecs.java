@@ -23,11 +23,12 @@ final class Codecs {
     static InputStream decoder(Compression kind, InputStream in) throws IOException {
         return switch (kind) {
             case NONE -> in;
-                // That of the JDK ends without a word at a later member that is cut in its header or slow to arrive.
-            case GZIP -> GzipCompressorInputStream.builder()
-                    .setInputStream(in)
-                    .setDecompressConcatenated(true)
-                    .get();
+            // That of the JDK ends without a word at a later member that is cut in its header or slow to arrive.
+            case GZIP ->
+                GzipCompressorInputStream.builder()
+                        .setInputStream(in)
+                        .setDecompressConcatenated(true)
+                        .get();
             case ZSTD -> zstdDecoder(in);
             case BZIP2 -> new BZip2CompressorInputStream(in, true);
             case XZ -> new XZInputStream(in, XZ_MEMORY_KIB);

@@ -38,11 +38,13 @@ final class Stores {
             case "s3" -> BucketStore.of(S3.service(bucket, variables), variables, waits);
             case "gs" -> BucketStore.of(Google.service(bucket, variables), variables, waits);
             case "az" -> BucketStore.of(Azure.service(bucket, variables), variables, waits);
-            case "hdfs", "webhdfs", "swebhdfs" -> new HdfsStore(
-                    hdfs(location, variables), Retries.of(variables, location.scheme() + "://" + bucket, waits));
+            case "hdfs", "webhdfs", "swebhdfs" ->
+                new HdfsStore(
+                        hdfs(location, variables), Retries.of(variables, location.scheme() + "://" + bucket, waits));
             case "http", "https" -> new WebStore(guard, Retries.of(variables), variables.timeout());
-            default -> throw new IllegalArgumentException(location + ": there is no store for " + location.scheme()
-                    + ":; use a path, or file:, s3:, gs:, az:, hdfs:, webhdfs:, swebhdfs:, http: or https:");
+            default ->
+                throw new IllegalArgumentException(location + ": there is no store for " + location.scheme()
+                        + ":; use a path, or file:, s3:, gs:, az:, hdfs:, webhdfs:, swebhdfs:, http: or https:");
         };
     }
 

@@ -95,9 +95,7 @@ class AwsCredentialsTest {
 
     @Test
     void aChainOfRolesBeginsWithTheKeysOfAProcess() throws IOException {
-        Files.writeString(
-                home.resolve("config"),
-                """
+        Files.writeString(home.resolve("config"), """
                 [default]
                 role_arn = reader
                 external_id = agreed
@@ -152,10 +150,8 @@ class AwsCredentialsTest {
         String path = exchange.getRequestURI().getPath();
         String form = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
         asked.add(path + " " + exchange.getRequestHeaders().getFirst("Authorization") + " " + form);
-        String answer = form.isEmpty()
-                ? """
-                {"AccessKeyId":"key%s","SecretAccessKey":"secret","Token":"token","Expiration":"%s"}"""
-                : """
+        String answer = form.isEmpty() ? """
+                {"AccessKeyId":"key%s","SecretAccessKey":"secret","Token":"token","Expiration":"%s"}""" : """
                 <%3$sResponse><%3$sResult><Credentials><AccessKeyId>key%1$s</AccessKeyId>
                 <SecretAccessKey>secret</SecretAccessKey><SessionToken>token</SessionToken>
                 <Expiration>%2$s</Expiration></Credentials></%3$sResult></%3$sResponse>""";

@@ -169,9 +169,11 @@ class LocalStoreTest extends OutputContract {
         LocalStore disk = new LocalStore();
         write("a", "old");
         disk.setMode(Location.of(root + "/a"), 0600);
-        storage.write(root + "/a", out -> assertThat(
-                        modes(disk, Location.of(root), storage.names(root).toArray(String[]::new)))
-                .containsExactly(0600, 0600));
+        storage.write(
+                root + "/a",
+                out -> assertThat(modes(
+                                disk, Location.of(root), storage.names(root).toArray(String[]::new)))
+                        .containsExactly(0600, 0600));
         write("b", "new");
         storage.move(root + "/b", root + "/a");
         assertThat(modes(disk, Location.of(root), "a")).containsExactly(0600);

@@ -99,8 +99,11 @@ final class AkkaInternals extends Remapper {
     public Object mapValue(Object constant) {
         if (constant instanceof String text) {
             MANGLED_NAME.matcher(text).results().forEach(name -> found.add(name.group()));
-            CLASS_NAME.matcher(text).results().map(MatchResult::group).forEach(name -> load(name)
-                    .ifPresent(this::type));
+            CLASS_NAME
+                    .matcher(text)
+                    .results()
+                    .map(MatchResult::group)
+                    .forEach(name -> load(name).ifPresent(this::type));
         }
         return super.mapValue(constant);
     }

@@ -64,9 +64,11 @@ class PackagesTest {
                 .collect(groupingBy(
                         Packages::usedPackage,
                         mapping(use -> use.getOriginClass().getName().replaceFirst("\\$.*", ""), toSet())));
-        assertThat(users).isNotEmpty().allSatisfy((name, classes) -> assertThat(classes)
-                .as("classes that use %s: go through the module's registry", name)
-                .hasSize(1));
+        assertThat(users)
+                .isNotEmpty()
+                .allSatisfy((name, classes) -> assertThat(classes)
+                        .as("classes that use %s: go through the module's registry", name)
+                        .hasSize(1));
     }
 
     private static boolean isCompat(String name) {

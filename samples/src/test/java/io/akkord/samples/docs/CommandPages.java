@@ -45,8 +45,7 @@ final class CommandPages {
     private static final String NOTICE =
             "<!-- Generated from the help texts by CommandPagesTest. CONTRIBUTING.md explains how to update it. -->\n";
 
-    private static final String COMMANDS =
-            """
+    private static final String COMMANDS = """
             # Commands
 
             The `akkord` command starts nodes, submits programs, runs SQL queries, and inspects graphs and journals. Call it as
@@ -61,8 +60,7 @@ final class CommandPages {
 
             %s""";
 
-    private static final String SAMPLE_COMMANDS =
-            """
+    private static final String SAMPLE_COMMANDS = """
             # Sample commands
 
             These commands run the demo and the sample programs, which the server archive does not include. They have the same
@@ -70,8 +68,7 @@ final class CommandPages {
 
             %s""";
 
-    private static final String DEVELOPER_COMMANDS =
-            """
+    private static final String DEVELOPER_COMMANDS = """
             # Developer commands
 
             These commands test and measure Akkord itself. Add `--help` to see what a command checks and which options it has.

@@ -49,10 +49,11 @@ record GuideProgram(Page page) {
     Map<String, String> sources() {
         Map<String, String> sources = new HashMap<>();
         Snippets snippets = new Snippets();
-        compiled().forEach(block -> block.publicClass()
-                .ifPresentOrElse(
-                        name -> sources.put(qualified(name), inOwnPackage(block.text())),
-                        () -> snippets.add(block.text(), block.runs())));
+        compiled()
+                .forEach(block -> block.publicClass()
+                        .ifPresentOrElse(
+                                name -> sources.put(qualified(name), inOwnPackage(block.text())),
+                                () -> snippets.add(block.text(), block.runs())));
         snippets.add(tableCells(), true);
         sources.put(qualified("Guide"), snippets.source(packageName(), "Guide"));
         return sources;

@@ -81,10 +81,11 @@ class GuidesTest {
     void quotedCodeIsInTheFileThatItNames() {
         for (GuideProgram guide : guides) {
             for (GuideProgram.Block block : guide.blocks()) {
-                block.origin().ifPresent(origin -> assertThat(
-                                Page.read(Path.of("..", origin)).text())
-                        .as("%s quotes %s", guide.page().file(), origin)
-                        .contains(block.text().strip().split("\\s*[\n…]\\s*")));
+                block.origin()
+                        .ifPresent(origin -> assertThat(
+                                        Page.read(Path.of("..", origin)).text())
+                                .as("%s quotes %s", guide.page().file(), origin)
+                                .contains(block.text().strip().split("\\s*[\n…]\\s*")));
             }
         }
     }

@@ -54,9 +54,10 @@ record Page(Path file, String text) {
 
     /** Headings, as links name them. */
     Stream<String> anchors() {
-        return found(HEADING, prose()).map(heading -> heading.toLowerCase(Locale.ROOT)
-                .replaceAll("[^\\p{L}\\p{N} _-]", "")
-                .replace(' ', '-'));
+        return found(HEADING, prose())
+                .map(heading -> heading.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\p{L}\\p{N} _-]", "")
+                        .replace(' ', '-'));
     }
 
     /** Returns the code spans, and the lines of all code blocks except diagrams and program output. */

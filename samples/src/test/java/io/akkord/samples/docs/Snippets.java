@@ -20,8 +20,7 @@ final class Snippets {
     private static final Pattern DECLARATION =
             Pattern.compile("(?://.*\n|@.*\n)*(?:public |sealed )*(?:static|record|enum|interface) ");
 
-    private static final String FRAME =
-            """
+    private static final String FRAME = """
             package %s;
             %s
             import io.akkord.*; import io.akkord.api.*;

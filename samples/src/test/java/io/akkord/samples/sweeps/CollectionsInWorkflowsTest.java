@@ -239,12 +239,13 @@ class CollectionsInWorkflowsTest {
                     yield rows.count();
                 }
             }
-            case BAG -> Bags.in(session)
-                    .lines(in)
-                    .map(line -> line.substring(line.indexOf(',')))
-                    .frequencies()
-                    .toList()
-                    .size();
+            case BAG ->
+                Bags.in(session)
+                        .lines(in)
+                        .map(line -> line.substring(line.indexOf(',')))
+                        .frequencies()
+                        .toList()
+                        .size();
             case ARRAY -> {
                 Chunked square = Create.arange(4).reshape(2, 2).rechunk(1, 2);
                 ChunkedArrays arrays = ChunkedArrays.in(session);
@@ -267,24 +268,27 @@ class CollectionsInWorkflowsTest {
                         .filter(saved -> saved.file().matches(".*/(red|green|blue)\\.png"))
                         .count();
             }
-            case STREAM -> Streams.in(session)
-                    .text(Folder.of(in))
-                    .start("copy", JsonFiles.in(out), StreamOptions.DEFAULT.untilEnd())
-                    .await()
-                    .written();
-            case LEARNING -> percentRight(
-                    session,
-                    LogisticRegression.ofCost(1),
-                    Datasets.in(session)
-                            .of(Tables.in(session).csv(in))
-                            .features("months")
-                            .classes("outcome"));
-            case NETWORK -> percentRight(
-                    session,
-                    Network.of(Layer.dense(4))
-                            .withOptimiser(Optimiser.adam(0.3))
-                            .withEpochs(4),
-                    Datasets.in(session).of(new double[][] {{-1}, {1}}).classes(new String[] {"leaves", "stays"}));
+            case STREAM ->
+                Streams.in(session)
+                        .text(Folder.of(in))
+                        .start("copy", JsonFiles.in(out), StreamOptions.DEFAULT.untilEnd())
+                        .await()
+                        .written();
+            case LEARNING ->
+                percentRight(
+                        session,
+                        LogisticRegression.ofCost(1),
+                        Datasets.in(session)
+                                .of(Tables.in(session).csv(in))
+                                .features("months")
+                                .classes("outcome"));
+            case NETWORK ->
+                percentRight(
+                        session,
+                        Network.of(Layer.dense(4))
+                                .withOptimiser(Optimiser.adam(0.3))
+                                .withEpochs(4),
+                        Datasets.in(session).of(new double[][] {{-1}, {1}}).classes(new String[] {"leaves", "stays"}));
             case TABLE_FILE -> 1 + inPieces(session, in).write().file(out + "/all.csv");
             case TABLE_OUTPUT -> {
                 ByteArrayOutputStream text = new ByteArrayOutputStream();

@@ -119,13 +119,12 @@ class DeltaSweepsTest {
                 .named("job-" + writer)
                 .write()
                 .partitionBy("day");
-        TableWriter chosen =
-                switch (kind) {
-                    case CREATE, APPEND -> plain.append();
-                    case MERGE -> plain.merge("id");
-                    case REPLACE -> plain.replaceWhere("day = 1");
-                    case OVERWRITE -> plain.overwrite();
-                };
+        TableWriter chosen = switch (kind) {
+            case CREATE, APPEND -> plain.append();
+            case MERGE -> plain.merge("id");
+            case REPLACE -> plain.replaceWhere("day = 1");
+            case OVERWRITE -> plain.overwrite();
+        };
         chosen.delta(url);
     }
 

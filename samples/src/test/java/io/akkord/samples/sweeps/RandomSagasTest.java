@@ -113,8 +113,8 @@ class RandomSagasTest {
             return switch (part.kind()) {
                 case NESTED -> Task.run(this::run, part.parts());
                 case NAMED_CHILD -> Task.run(this::runChild, part);
-                default -> Task.run(this::book, part)
-                        .withRetry(RetryPolicy.tries(3).on(UncheckedIOException.class));
+                default ->
+                    Task.run(this::book, part).withRetry(RetryPolicy.tries(3).on(UncheckedIOException.class));
             };
         }
 

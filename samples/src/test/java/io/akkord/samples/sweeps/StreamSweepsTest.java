@@ -29,8 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StreamSweepsTest {
-    private static final String PURCHASES =
-            """
+    private static final String PURCHASES = """
             {"customer": "ada", "time": "2000-03-01T09:00:10Z", "cents": 250}
             {"customer": "bob", "time": "2000-03-01T09:00:20Z", "cents": 400}
             {"customer": "ada", "time": "2000-03-01T09:01:05Z", "cents": 100}

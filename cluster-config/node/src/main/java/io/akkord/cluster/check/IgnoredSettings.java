@@ -93,8 +93,10 @@ public final class IgnoredSettings {
                 Predicate<String> isTheirs = path -> SettingReaders.of(path).equals(Optional.of(readers));
                 String why = "that is read only by " + readers.words();
                 String options = use == Use.CLIENT ? "--.*" : "--(?!set).*";
-                report(Check.SETTINGS::warning, why, isTheirs.and(path -> origins.getOrDefault(path, "")
-                        .matches(options)));
+                report(
+                        Check.SETTINGS::warning,
+                        why,
+                        isTheirs.and(path -> origins.getOrDefault(path, "").matches(options)));
                 report(Check.SETTINGS::ok, why, isTheirs);
             }
         }

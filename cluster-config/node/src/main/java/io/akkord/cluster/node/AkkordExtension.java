@@ -140,8 +140,10 @@ public final class AkkordExtension implements Extension {
             ActorSystem<?> system, NodeSettings settings, NodeActors actors, Optional<NodeActors.Host> host) {
         NodeActors.Running running = actors.start(system, settings, host, AbandonedGraphs.thatGoOn());
         CoordinatedShutdown.get(Adapter.toClassic(system))
-                .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "akkord-calls", () -> running.endCalls()
-                        .thenApply(ended -> Done.getInstance()));
+                .addTask(
+                        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+                        "akkord-calls",
+                        () -> running.endCalls().thenApply(ended -> Done.getInstance()));
         system.getWhenTerminated().thenRun(() -> {
             running.access().close();
             running.close();

@@ -32,9 +32,11 @@ public final class DatabaseSettings {
     }
 
     static Discovery discovery(Config config) {
-        return new DatabaseDiscovery(read(config), () -> SettingsReader.tls(config)
-                .map(files -> files.get().names())
-                .orElse(List.of()));
+        return new DatabaseDiscovery(
+                read(config),
+                () -> SettingsReader.tls(config)
+                        .map(files -> files.get().names())
+                        .orElse(List.of()));
     }
 
     static PostgresAccess read(CheckedConfig checked) {

@@ -88,8 +88,10 @@ final class Includes implements ConfigIncluder, ConfigIncluderFile, ConfigInclud
     public ConfigObject includeFile(ConfigIncludeContext context, File name) {
         Path place = name.toPath().toAbsolutePath();
         return require(
-                context, place.toString(), existing(place).orElse(null), strict -> ((ConfigIncluderFile) library())
-                        .includeFile(strict, place.toFile()));
+                context,
+                place.toString(),
+                existing(place).orElse(null),
+                strict -> ((ConfigIncluderFile) library()).includeFile(strict, place.toFile()));
     }
 
     @Override

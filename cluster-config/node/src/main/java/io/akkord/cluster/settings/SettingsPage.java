@@ -16,8 +16,7 @@ import java.util.Map;
 /** The settings as a page of documentation, made from the comments of {@code reference.conf}. */
 public final class SettingsPage {
 
-    private static final String HEAD =
-            """
+    private static final String HEAD = """
             # Settings
 
             This page describes every Akkord setting. Settings are written in HOCON, a superset of JSON, and their
@@ -58,8 +57,7 @@ public final class SettingsPage {
             an invalid value aborts the startup. The error shows where the setting was defined and what is allowed.
             """;
 
-    private static final String TAIL =
-            """
+    private static final String TAIL = """
 
             ## Environment variables
 

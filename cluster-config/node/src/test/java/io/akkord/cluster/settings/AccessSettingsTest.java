@@ -48,10 +48,7 @@ class AccessSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             users.ada.right = admin                          | allowed: none, viewer, submitter, operator
             users.ada.slots = 3                              | akkord.access.users.ada.right has no value
             users.ada { right = viewer, slot = 3 }           | akkord.access.users.ada.slot

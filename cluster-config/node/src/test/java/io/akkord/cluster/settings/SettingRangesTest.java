@@ -17,26 +17,28 @@ class SettingRangesTest {
 
     @TestFactory
     Stream<DynamicTest> theEndsOfTheRangeAreAllowed() {
-        return SettingTable.ALL.stream().flatMap(setting -> ends(setting).stream()
-                .map(value ->
-                        DynamicTest.dynamicTest(setting.path() + " = " + value, () -> assertThat(read(setting, value))
-                                .isNotNull())));
+        return SettingTable.ALL.stream()
+                .flatMap(setting -> ends(setting).stream()
+                        .map(value -> DynamicTest.dynamicTest(
+                                setting.path() + " = " + value,
+                                () -> assertThat(read(setting, value)).isNotNull())));
     }
 
     @TestFactory
     Stream<DynamicTest> whatIsOutsideIsRefusedWithPlaceKeyValueAndRange() {
-        return SettingTable.ALL.stream().flatMap(setting -> outside(setting).stream()
-                .map(value ->
-                        DynamicTest.dynamicTest(setting.path() + " = " + value, () -> assertRefused(setting, value))));
+        return SettingTable.ALL.stream()
+                .flatMap(setting -> outside(setting).stream()
+                        .map(value -> DynamicTest.dynamicTest(
+                                setting.path() + " = " + value, () -> assertRefused(setting, value))));
     }
 
     @TestFactory
     Stream<DynamicTest> theCommentInTheReferenceGivesTheRangeThatIsChecked() {
         ReferenceComments comments = new ReferenceComments(SettingsPageTest.reference());
         return SettingTable.ALL.stream()
-                .map(setting ->
-                        DynamicTest.dynamicTest(setting.path(), () -> assertThat(comments.allowed(setting.path()))
-                                .isEqualTo(setting.allowed())));
+                .map(setting -> DynamicTest.dynamicTest(
+                        setting.path(),
+                        () -> assertThat(comments.allowed(setting.path())).isEqualTo(setting.allowed())));
     }
 
     private static void assertRefused(Setting setting, String value) {

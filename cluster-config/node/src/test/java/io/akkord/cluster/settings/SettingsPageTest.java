@@ -42,9 +42,10 @@ class SettingsPageTest {
     @Test
     void everyKeySaysWhatItMeans() {
         ReferenceComments comments = new ReferenceComments(reference());
-        assertThat(SettingTable.ALL).allSatisfy(setting -> assertThat(comments.meaning(setting.path()))
-                .as(setting.path())
-                .isNotBlank());
+        assertThat(SettingTable.ALL)
+                .allSatisfy(setting -> assertThat(comments.meaning(setting.path()))
+                        .as(setting.path())
+                        .isNotBlank());
     }
 
     @Test

@@ -15,9 +15,7 @@ class WrittenSettingsTest {
 
     @Test
     void whatWasWrittenIsToldWithItsLineAndNoSecret(@TempDir Path directory) throws IOException {
-        Path file = Files.writeString(
-                directory.resolve("my.conf"),
-                """
+        Path file = Files.writeString(directory.resolve("my.conf"), """
                 akkord.worker.slots = 3
                 akkord.journal.postgresql.url = "jdbc:postgresql://ada:sesame@db/graphs?password=sesame"
                 akkord.journal.postgresql.password = sesame

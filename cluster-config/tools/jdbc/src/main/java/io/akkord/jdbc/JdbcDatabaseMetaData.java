@@ -195,9 +195,11 @@ final class JdbcDatabaseMetaData extends JdbcObject<DatabaseMetaData> {
                 .map(column -> column.split(":"))
                 .map(column -> new Column(column[0], column.length > 1 ? column[1] : "VARCHAR"))
                 .toList();
-        return JdbcResultSet.of(columns, rows.map(row -> Names.of(columns).stream()
-                .map(name -> row.containsKey(name) ? row.get(name) : PLACE.get(name))
-                .toList()));
+        return JdbcResultSet.of(
+                columns,
+                rows.map(row -> Names.of(columns).stream()
+                        .map(name -> row.containsKey(name) ? row.get(name) : PLACE.get(name))
+                        .toList()));
     }
 
     @Override
@@ -207,13 +209,13 @@ final class JdbcDatabaseMetaData extends JdbcObject<DatabaseMetaData> {
             case "getURL" -> connection.url.address();
             case "getDriverMajorVersion", "getDatabaseMajorVersion" -> AkkordDriver.MAJOR_VERSION;
             case "getDriverMinorVersion", "getDatabaseMinorVersion" -> AkkordDriver.MINOR_VERSION;
-            case "getDriverVersion", "getDatabaseProductVersion" -> AkkordDriver.MAJOR_VERSION + "."
-                    + AkkordDriver.MINOR_VERSION;
+            case "getDriverVersion", "getDatabaseProductVersion" ->
+                AkkordDriver.MAJOR_VERSION + "." + AkkordDriver.MINOR_VERSION;
             case "getRowIdLifetime" -> RowIdLifetime.ROWID_UNSUPPORTED;
             case "getMaxLogicalLobSize" -> 0L;
             case "supportsResultSetType" -> arguments[0].equals(ResultSet.TYPE_FORWARD_ONLY);
-            case "supportsResultSetConcurrency" -> arguments[0].equals(ResultSet.TYPE_FORWARD_ONLY)
-                    && arguments[1].equals(ResultSet.CONCUR_READ_ONLY);
+            case "supportsResultSetConcurrency" ->
+                arguments[0].equals(ResultSet.TYPE_FORWARD_ONLY) && arguments[1].equals(ResultSet.CONCUR_READ_ONLY);
             case "supportsResultSetHoldability" -> arguments[0].equals(ResultSet.HOLD_CURSORS_OVER_COMMIT);
             case "supportsTransactionIsolationLevel" -> arguments[0].equals(Connection.TRANSACTION_NONE);
             case "getImportedKeys", "getExportedKeys" -> result("getCrossReference", Stream.empty());

@@ -40,9 +40,10 @@ final class JdbcResultSetMetaData extends JdbcObject<ResultSetMetaData> {
             case "getColumnClassName" -> type.javaClass().getName();
             case "getPrecision" -> type.precision();
             case "getScale" -> type.scale();
-            case "getColumnDisplaySize" -> type.precision() == 0 || type.precision() > WIDTH_WITHOUT_LIMIT
-                    ? WIDTH_WITHOUT_LIMIT
-                    : type.precision() + WIDTH_BESIDE_DIGITS;
+            case "getColumnDisplaySize" ->
+                type.precision() == 0 || type.precision() > WIDTH_WITHOUT_LIMIT
+                        ? WIDTH_WITHOUT_LIMIT
+                        : type.precision() + WIDTH_BESIDE_DIGITS;
             case "isSigned" -> type.isSigned();
             case "isCaseSensitive" -> type.isText();
             case "isNullable" -> ResultSetMetaData.columnNullable;

@@ -170,8 +170,8 @@ class JdbcStatement extends JdbcObject<Statement> {
     @Nullable
     Object otherwise(Method method, Object[] arguments) throws SQLException {
         return switch (method.getName()) {
-            case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" -> execute(
-                    method.getReturnType(), arguments);
+            case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" ->
+                execute(method.getReturnType(), arguments);
             case "getConnection" -> connection.proxy;
             case "getWarnings" -> warnings.chain();
             case "getUpdateCount" -> updateCount;

@@ -52,9 +52,7 @@ class OtherClientsTest extends WithConnection {
 
     @Test
     void sqlLineBrowsesAndQueries() throws IOException {
-        Path script = Files.writeString(
-                folder.resolve("script.sql"),
-                """
+        Path script = Files.writeString(folder.resolve("script.sql"), """
                 !tables
                 !columns all_sales
                 !primarykeys all_sales

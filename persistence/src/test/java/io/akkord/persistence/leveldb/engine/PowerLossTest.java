@@ -93,9 +93,10 @@ class PowerLossTest {
         for (Map.Entry<Map<String, ByteBuffer>, List<Crash>> each : crashes.entrySet()) {
             for (LevelDbEngine engine : List.of(LevelDbEngine.JAVA, LevelDbEngine.ofThisMachine())) {
                 Map<String, String> found = recover(each.getKey(), engine);
-                each.getValue().forEach(crash -> assertThat(crash.allowed().contains(found))
-                        .as("seed %d, step %d, %s engine: no commit is lost", SEED, crash.step(), engine)
-                        .isTrue());
+                each.getValue()
+                        .forEach(crash -> assertThat(crash.allowed().contains(found))
+                                .as("seed %d, step %d, %s engine: no commit is lost", SEED, crash.step(), engine)
+                                .isTrue());
             }
         }
     }

@@ -24,12 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Files as others save them; files.py made those in the resources. */
 class ForeignFilesTest {
 
-    private static final String SECOND =
-            """
+    private static final String SECOND = """
             {"zarr_format": 2, "shape": [2], "chunks": [2], "dtype": "<i8", "order": "C", "filters": null,
              "compressor": null, "fill_value": 0}""";
-    private static final String THIRD =
-            """
+    private static final String THIRD = """
             {"zarr_format": 3, "node_type": "array", "shape": [2], "data_type": "float32", "fill_value": 0,
              "chunk_grid": {"name": "regular", "configuration": {"chunk_shape": [2]}},
              "chunk_key_encoding": {"name": "default"}, "codecs": [{"name": "bytes"}]}""";
@@ -60,9 +58,11 @@ class ForeignFilesTest {
     @ValueSource(strings = {"zarr-2.zip", "zarr-3.zip"})
     void whatZarrPythonSavesIsReadBitByBit(String archive) throws Exception {
         List<Path> arrays = unpacked(resource(archive));
-        assertThat(arrays).hasSize(48).allSatisfy(array -> assertThat(
-                        ZarrArrays.open(array.resolve("array")).compute(session))
-                .isEqualTo(Npy.read(array.resolve("expected.npy"))));
+        assertThat(arrays)
+                .hasSize(48)
+                .allSatisfy(array -> assertThat(
+                                ZarrArrays.open(array.resolve("array")).compute(session))
+                        .isEqualTo(Npy.read(array.resolve("expected.npy"))));
     }
 
     @Test
@@ -128,8 +128,7 @@ class ForeignFilesTest {
 
     @Test
     void ofALargeShardOneTaskReadsAPart() throws IOException {
-        String shards =
-                """
+        String shards = """
                 {"name": "sharding_indexed", "configuration": {"chunk_shape": [512, 500],
                  "codecs": [{"name": "bytes"}], "index_codecs": [{"name": "bytes"}]}}""";
         Files.writeString(

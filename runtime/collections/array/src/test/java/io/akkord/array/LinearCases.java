@@ -53,8 +53,9 @@ final class LinearCases {
         cases.add("fft.odd.real", in -> Fourier.fft(in.get("walk"), 0).real());
         cases.add("fft.odd.imaginary", in -> Fourier.fft(in.get("walk"), 0).imaginary());
         cases.add("fft.two.real", in -> Fourier.fft(in.part("walk", 0, 32), 0).real());
-        cases.add("fft.two.imaginary", in -> Fourier.fft(in.part("walk", 0, 32), 0)
-                .imaginary());
+        cases.add(
+                "fft.two.imaginary",
+                in -> Fourier.fft(in.part("walk", 0, 32), 0).imaginary());
         cases.unary("rfft.abs", "d", d -> Fourier.rfft(d, 1).abs());
         cases.unary(
                 "overlap",

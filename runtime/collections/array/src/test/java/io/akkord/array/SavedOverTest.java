@@ -172,8 +172,8 @@ class SavedOverTest {
 
     @Test
     void theReplacementOfAZarrArrayCanBeRepeatedButRefusesADeletedChunk() throws IOException {
-        session.compute(
-                ZarrArrays.save(Create.of(Block.of(new long[] {1, 2}), Chunks.regular(new long[] {2}, 1)), folder, 3));
+        session.compute(ZarrArrays.save(
+                Create.of(Block.of(new long[] {1, 2}), Chunks.regular(new long[] {2}, 1)), folder, 3));
         String path = folder.toString();
         ZarrMeta meta = ZarrMeta.of(DType.LONG, new long[] {2}, new int[] {1}, 3);
         String prefix = StagedZarr.begin(path);

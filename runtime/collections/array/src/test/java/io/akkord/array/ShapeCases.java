@@ -60,9 +60,10 @@ final class ShapeCases {
     private static void shapes(Cases cases) {
         cases.unary("transpose", "d", Chunked::transpose);
         cases.unary("transpose.t", "t", t -> t.transpose(2, 0, 1));
-        cases.unary("transpose.sum", "t", t -> t.plus(t.transpose(0, 1, 2))
-                .transpose(1, 2, 0)
-                .sum(1));
+        cases.unary(
+                "transpose.sum",
+                "t",
+                t -> t.plus(t.transpose(0, 1, 2)).transpose(1, 2, 0).sum(1));
         cases.unary("swap", "t", t -> t.swapAxes(0, 2));
         cases.unary("reshape", "d", d -> d.reshape(5, 7));
         cases.unary("reshape.flat", "t", Chunked::flatten);

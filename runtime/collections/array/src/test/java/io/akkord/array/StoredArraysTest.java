@@ -120,9 +120,7 @@ class StoredArraysTest {
 
     @Test
     void compressedAndMissingZarrChunksAreRead() throws IOException {
-        Files.writeString(
-                directory.resolve(".zarray"),
-                """
+        Files.writeString(directory.resolve(".zarray"), """
                 {"zarr_format": 2, "shape": [3], "chunks": [2], "dtype": "<f8", "order": "C", "filters": null,
                  "compressor": {"id": "gzip", "level": 1}, "fill_value": 1.5}""");
         ByteBuffer values = ByteBuffer.allocate(16).order(ByteOrder.LITTLE_ENDIAN);
@@ -162,9 +160,7 @@ class StoredArraysTest {
 
     @Test
     void aThirdZarrVersionMayNameItsChunksLikeTheSecond() throws IOException {
-        Files.writeString(
-                directory.resolve("zarr.json"),
-                """
+        Files.writeString(directory.resolve("zarr.json"), """
                 {"zarr_format": 3, "node_type": "array", "shape": [2, 1], "data_type": "int8", "fill_value": 0,
                  "chunk_grid": {"name": "regular", "configuration": {"chunk_shape": [1, 1]}},
                  "chunk_key_encoding": {"name": "v2"}, "codecs": [{"name": "bytes"}]}""");

@@ -23,9 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AvroFilesTest extends InlineBags {
-    private static final Schema SCHEMA = new Schema.Parser()
-            .parse(
-                    """
+    private static final Schema SCHEMA = new Schema.Parser().parse("""
             {"type": "record", "name": "Sale", "fields": [
               {"name": "id", "type": "long"},
               {"name": "note", "type": ["null", "string"]},

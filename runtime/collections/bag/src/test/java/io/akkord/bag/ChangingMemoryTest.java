@@ -41,13 +41,12 @@ class ChangingMemoryTest extends InlineBags {
         <T> T moveAt(T record) {
             SplittableRandom random =
                     new SplittableRandom(SEED + record.toString().hashCode());
-            long bytes =
-                    switch (this) {
-                        case ABSENT -> 0;
-                        case LARGE -> MEMORY;
-                        case RESTLESS -> random.nextInt(MEMORY);
-                        case LATE -> NUMBERS.indexOf(record) % PARTITION_SIZE > PARTITION_SIZE / 3 ? MEMORY : 0;
-                    };
+            long bytes = switch (this) {
+                case ABSENT -> 0;
+                case LARGE -> MEMORY;
+                case RESTLESS -> random.nextInt(MEMORY);
+                case LATE -> NUMBERS.indexOf(record) % PARTITION_SIZE > PARTITION_SIZE / 3 ? MEMORY : 0;
+            };
             MemoryBudget.of(TaskEnvironment.current()).report(Neighbour.class, bytes);
             return record;
         }
@@ -56,16 +55,19 @@ class ChangingMemoryTest extends InlineBags {
     static Stream<Named<Function<Bag<Integer>, Bag<?>>>> operations() {
         return Stream.of(
                 Named.of("frequencies", bag -> bag.map(n -> n % 300).frequencies()),
-                Named.of("distinct sets", bag -> bag.map(n -> new LinkedHashSet<>(List.of(n % 11, n % 13)))
-                        .distinct()),
+                Named.of(
+                        "distinct sets",
+                        bag -> bag.map(n -> new LinkedHashSet<>(List.of(n % 11, n % 13)))
+                                .distinct()),
                 Named.of("sums of doubles", bag -> bag.reduceByKey(n -> n % 150, n -> 1.0 / (n + 1), Double::sum)),
                 Named.of("joined texts", bag -> bag.reduceByKey(n -> n % 50, n -> n + " ", String::concat)),
                 Named.of("a fold that iterates over a hash map", ChangingMemoryTest::frequentItems),
                 Named.of(
                         "repartition after that fold", bag -> frequentItems(bag).repartition(3)),
-                Named.of("a fold with transient state", bag -> bag.foldBy(
-                                n -> n % 20, new Distinct(), Distinct::add, Distinct::merge)
-                        .map(pair -> pair.second().items)),
+                Named.of(
+                        "a fold with transient state",
+                        bag -> bag.foldBy(n -> n % 20, new Distinct(), Distinct::add, Distinct::merge)
+                                .map(pair -> pair.second().items)),
                 Named.of("groups", bag -> bag.groupBy(n -> n % 10)),
                 Named.of("cogroups", bag -> bag.cogroup(bag, n -> n % 10, n -> n % 12)),
                 Named.of("a join", bag -> bag.fullJoin(bag.sample(0.02, SEED), n -> n % 20, n -> n % 25)),

@@ -101,10 +101,7 @@ class JsonFilesTest extends InlineBags {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             {"text": 1}                      | field text
             {"small": 200}                   | 200 does not fit a byte
             {"small": ""}                    | field small

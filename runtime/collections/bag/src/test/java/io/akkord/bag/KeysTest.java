@@ -160,7 +160,8 @@ class KeysTest extends InlineBags {
         Bag<Integer> sorted =
                 bags.of(IntStream.range(0, 8000).boxed().toList(), 8).sortBy(n -> n % 2 * n);
 
-        assertThat(session.compute(sorted.partitions())).hasSize(8).allSatisfy(partition -> assertThat(partition.size())
-                .isBetween(400, 1600));
+        assertThat(session.compute(sorted.partitions()))
+                .hasSize(8)
+                .allSatisfy(partition -> assertThat(partition.size()).isBetween(400, 1600));
     }
 }

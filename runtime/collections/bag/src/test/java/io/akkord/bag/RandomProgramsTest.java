@@ -116,16 +116,18 @@ class RandomProgramsTest extends InlineBags {
         return switch (random.nextInt(8)) {
             case 0 -> new Both(in.bag.map(n -> n * m), stream.map(n -> n * m));
             case 1 -> new Both(in.bag.filter(n -> n % m != 0), stream.filter(n -> n % m != 0));
-            case 2 -> new Both(
-                    in.bag.flatMap(n -> Collections.nCopies(Math.floorMod(n, 3), n)),
-                    stream.flatMap(n -> Collections.nCopies(Math.floorMod(n, 3), n).stream()));
+            case 2 ->
+                new Both(
+                        in.bag.flatMap(n -> Collections.nCopies(Math.floorMod(n, 3), n)),
+                        stream.flatMap(n -> Collections.nCopies(Math.floorMod(n, 3), n).stream()));
             case 3 -> new Both(in.bag.mapPartitions(all -> all.map(n -> n + m)), stream.map(n -> n + m));
             case 4 -> new Both(in.bag.union(other.bag), Stream.concat(stream, other.list.stream()));
             case 5 -> new Both(bags.fromPartitions(in.bag.partitions()), stream);
             case 6 -> new Both(in.bag.sortByDescending(n -> n % m), stream.sorted(Comparator.comparing(n -> -(n % m))));
-            default -> new Both(
-                    in.bag.sortBy(n -> n % m == 0 ? null : n % m),
-                    stream.sorted(Comparator.comparing(n -> n % m == 0 ? m : n % m)));
+            default ->
+                new Both(
+                        in.bag.sortBy(n -> n % m == 0 ? null : n % m),
+                        stream.sorted(Comparator.comparing(n -> n % m == 0 ? m : n % m)));
         };
     }
 
@@ -133,32 +135,36 @@ class RandomProgramsTest extends InlineBags {
         Keying key = new Keying(random.nextInt(4), random.nextInt(8, 70));
         return switch (random.nextInt(10)) {
             case 0 -> new Both(in.bag.distinct(), in.list.stream().distinct());
-            case 1 -> new Both(
-                    in.bag.frequencies().map(p -> digest(p.first(), p.second())),
-                    in.list.stream().distinct().map(n -> digest(n, Collections.frequency(in.list, n))));
-            case 2 -> new Both(
-                    in.bag.reduceByKey(key, n -> n + ",", String::concat).map(p -> digest(p.second())),
-                    in.groups(key)
-                            .map(group ->
-                                    digest(group.stream().map(n -> n + ",").collect(Collectors.joining()))));
-            case 3 -> new Both(
-                    in.bag
-                            .foldBy(
-                                    key,
-                                    new ArrayList<Long>(),
-                                    (all, n) -> append(all, List.of(n)),
-                                    RandomProgramsTest::append)
-                            .map(p -> digest(p.second())),
-                    in.groups(key).map(group -> digest(group)));
-            case 4 -> new Both(
-                    in.bag
-                            .groupBy(key)
-                            .map(p -> digest(
-                                    p.second(),
-                                    Objects.equals(
-                                            p.first(),
-                                            key.apply(p.second().iterator().next())))),
-                    in.groups(key).map(group -> digest(group, true)));
+            case 1 ->
+                new Both(
+                        in.bag.frequencies().map(p -> digest(p.first(), p.second())),
+                        in.list.stream().distinct().map(n -> digest(n, Collections.frequency(in.list, n))));
+            case 2 ->
+                new Both(
+                        in.bag.reduceByKey(key, n -> n + ",", String::concat).map(p -> digest(p.second())),
+                        in.groups(key)
+                                .map(group ->
+                                        digest(group.stream().map(n -> n + ",").collect(Collectors.joining()))));
+            case 3 ->
+                new Both(
+                        in.bag
+                                .foldBy(
+                                        key,
+                                        new ArrayList<Long>(),
+                                        (all, n) -> append(all, List.of(n)),
+                                        RandomProgramsTest::append)
+                                .map(p -> digest(p.second())),
+                        in.groups(key).map(group -> digest(group)));
+            case 4 ->
+                new Both(
+                        in.bag
+                                .groupBy(key)
+                                .map(p -> digest(
+                                        p.second(),
+                                        Objects.equals(
+                                                p.first(),
+                                                key.apply(p.second().iterator().next())))),
+                        in.groups(key).map(group -> digest(group, true)));
             case 5 -> new Both(in.bag.repartition(random.nextInt(1, 6)), in.list);
             default -> joined(in, other(in, random), key, random.nextInt(5));
         };
@@ -175,23 +181,29 @@ class RandomProgramsTest extends InlineBags {
                 .map(n -> digest(null, n));
         return switch (kind) {
             case 0 -> new Both(a.bag.join(b.bag, key, key).map(p -> digest(p.first(), p.second())), inner);
-            case 1 -> new Both(
-                    a.bag.leftJoin(b.bag, key, key)
-                            .map(p -> digest(p.first(), p.second().orElse(null))),
-                    Stream.concat(inner, left));
-            case 2 -> new Both(
-                    a.bag.rightJoin(b.bag, key, key).map(p -> digest(p.first().orElse(null), p.second())),
-                    Stream.concat(inner, right));
-            case 3 -> new Both(
-                    a.bag.fullJoin(b.bag, key, key)
-                            .map(p -> digest(p.first().orElse(null), p.second().orElse(null))),
-                    Stream.concat(inner, Stream.concat(left, right)));
-            default -> new Both(
-                    a.bag.cogroup(b.bag, key, key).map(both -> digest(both.left(), both.right())),
-                    Stream.concat(a.list.stream(), b.list.stream())
-                            .map(key::apply)
-                            .distinct()
-                            .map(each -> digest(a.having(key, each), b.having(key, each))));
+            case 1 ->
+                new Both(
+                        a.bag.leftJoin(b.bag, key, key)
+                                .map(p -> digest(p.first(), p.second().orElse(null))),
+                        Stream.concat(inner, left));
+            case 2 ->
+                new Both(
+                        a.bag.rightJoin(b.bag, key, key)
+                                .map(p -> digest(p.first().orElse(null), p.second())),
+                        Stream.concat(inner, right));
+            case 3 ->
+                new Both(
+                        a.bag.fullJoin(b.bag, key, key)
+                                .map(p -> digest(
+                                        p.first().orElse(null), p.second().orElse(null))),
+                        Stream.concat(inner, Stream.concat(left, right)));
+            default ->
+                new Both(
+                        a.bag.cogroup(b.bag, key, key).map(both -> digest(both.left(), both.right())),
+                        Stream.concat(a.list.stream(), b.list.stream())
+                                .map(key::apply)
+                                .distinct()
+                                .map(each -> digest(a.having(key, each), b.having(key, each))));
         };
     }
 

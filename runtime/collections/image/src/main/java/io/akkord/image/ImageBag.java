@@ -208,9 +208,10 @@ public final class ImageBag {
     private Stream<Task<Processed<Raster>>> rasterTasks() {
         Operation2<Work, String, Processed<Raster>> ofFile = ImageTasks::rasterOfFile;
         Operation3<Work, String, Raster, Processed<Raster>> ofRaster = ImageTasks::rasterOf;
-        return sources.stream().map(source -> source.raster()
-                .map(raster -> Task.combine(ofRaster, Task.literal(work), Task.literal(source.name()), raster))
-                .orElseGet(() -> Task.call(ofFile, work, source.name())));
+        return sources.stream()
+                .map(source -> source.raster()
+                        .map(raster -> Task.combine(ofRaster, Task.literal(work), Task.literal(source.name()), raster))
+                        .orElseGet(() -> Task.call(ofFile, work, source.name())));
     }
 
     /**

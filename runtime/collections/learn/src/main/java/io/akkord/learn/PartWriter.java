@@ -16,15 +16,13 @@ import java.util.Map;
 /** Takes a model or one of its steps. */
 final class PartWriter implements ModelWriter {
 
-    private static final String NOTICE =
-            """
+    private static final String NOTICE = """
             The model in this folder takes prepared features. Its own files do not include these steps: %s.
             Akkord applies them when it loads the folder. Another tool must apply them first, or its predictions are wrong.
             Their parameters are in model.json and in the files whose names begin with "step-".
             """;
 
-    private static final String THRESHOLD_NOTICE =
-            """
+    private static final String THRESHOLD_NOTICE = """
             The model in this folder has a decision threshold, which is in model.json and not in the model's own files.
             Another tool must apply it to the probabilities, or it predicts other classes than Akkord.
             """;

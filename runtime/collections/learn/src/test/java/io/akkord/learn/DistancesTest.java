@@ -96,12 +96,15 @@ class DistancesTest {
                         .mapToObj(row -> Arrays.toString(asked.row(row)).replaceAll("[\\[\\]]", ""))
                         .toList());
 
-        assertThat(ours).zipSatisfy(Python.run("distances.py", folder), (our, their) -> assertThat(our)
-                .containsExactly(
-                        Stream.of(their.split(" "))
-                                .mapToDouble(Double::parseDouble)
-                                .toArray(),
-                        within(1e-9)));
+        assertThat(ours)
+                .zipSatisfy(
+                        Python.run("distances.py", folder),
+                        (our, their) -> assertThat(our)
+                                .containsExactly(
+                                        Stream.of(their.split(" "))
+                                                .mapToDouble(Double::parseDouble)
+                                                .toArray(),
+                                        within(1e-9)));
     }
 
     private static double[] joined(double[]... arrays) {

@@ -54,9 +54,10 @@ class FoldsTest {
     /** Returns the first feature of each row, and checks the counts that the dataset claims. */
     private List<Integer> values(Dataset data) {
         Examples all = session.compute(data.whole());
-        assertThat(IntStream.range(0, data.counts().size()).mapToObj(label -> IntStream.range(0, all.count())
-                        .filter(row -> all.stratum(row) == label)
-                        .count()))
+        assertThat(IntStream.range(0, data.counts().size())
+                        .mapToObj(label -> IntStream.range(0, all.count())
+                                .filter(row -> all.stratum(row) == label)
+                                .count()))
                 .isEqualTo(data.counts());
         return IntStream.range(0, all.count())
                 .mapToObj(row -> (int) all.rows().at(row, 0))

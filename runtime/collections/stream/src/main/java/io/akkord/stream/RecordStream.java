@@ -249,9 +249,10 @@ public final class RecordStream<T> {
     public StreamHandle rewind(String name, Instant time, Sink<? super T> sink, StreamOptions options) {
         StreamHandle handle = new StreamHandle(session, name);
         Pipeline pipeline = options.pipeline(target("", sink));
-        String round = handle.calls().change("the rewind", series -> Takeover.by(series, pipeline)
-                .rewind(time)
-                .value());
+        String round = handle.calls()
+                .change(
+                        "the rewind",
+                        series -> Takeover.by(series, pipeline).rewind(time).value());
         handle.calls().awaitPrepared(new GraphId(round));
         return handle;
     }

@@ -66,18 +66,17 @@ public final class StreamHandle {
         StreamDetails details = StreamDetails.of(series.session(), rounds);
         StreamStatus.State state =
                 StreamStatus.State.valueOf(figures.stateWith(last).name());
-        Optional<String> message =
-                switch (state) {
-                    case RUNNING -> last.message()
-                            .filter(text -> !text.startsWith(TIMER_OF_ROUND))
-                            .or(details::message);
-                    case PAUSED -> PauseFence.isOpen(last)
-                            ? Optional.of("the stream is paused")
-                            : last.message().or(() -> Optional.of("it has read all that was available"));
-                    case FAILED -> last.message()
-                            .or(() -> Optional.ofNullable(series.lostGraph().getMessage()));
-                    case ENDED -> last.message();
-                };
+        Optional<String> message = switch (state) {
+            case RUNNING ->
+                last.message().filter(text -> !text.startsWith(TIMER_OF_ROUND)).or(details::message);
+            case PAUSED ->
+                PauseFence.isOpen(last)
+                        ? Optional.of("the stream is paused")
+                        : last.message().or(() -> Optional.of("it has read all that was available"));
+            case FAILED ->
+                last.message().or(() -> Optional.ofNullable(series.lostGraph().getMessage()));
+            case ENDED -> last.message();
+        };
         return new StreamStatus(
                 state,
                 figures.read(),

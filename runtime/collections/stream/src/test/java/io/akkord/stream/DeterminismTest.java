@@ -58,19 +58,24 @@ public class DeterminismTest extends StreamFixture {
                     (random.nextInt(4) == 0 ? stream.union(other) : stream).keyBy(Click::user);
             Duration span = Duration.ofMillis(random.nextInt(6, 30));
             stream = switch (random.nextInt(7)) {
-                case 0 -> keyed.reduce(Windows.sliding(span, Duration.ofMillis(6)), Click::cents, Long::sum)
-                        .map(window -> result(window.start(), window.value()));
-                case 1 -> keyed.reduce(Windows.sessions(span), Click::cents, Long::sum)
-                        .map(window -> result(window.start(), window.value()));
-                case 2 -> keyed.reduce(span, Click::cents, DeterminismTest::chain)
-                        .map(pair -> result(Instant.EPOCH, pair.second()));
+                case 0 ->
+                    keyed.reduce(Windows.sliding(span, Duration.ofMillis(6)), Click::cents, Long::sum)
+                            .map(window -> result(window.start(), window.value()));
+                case 1 ->
+                    keyed.reduce(Windows.sessions(span), Click::cents, Long::sum)
+                            .map(window -> result(window.start(), window.value()));
+                case 2 ->
+                    keyed.reduce(span, Click::cents, DeterminismTest::chain)
+                            .map(pair -> result(Instant.EPOCH, pair.second()));
                 case 3 -> keyed.process(DeterminismTest::collect, DeterminismTest::report);
-                case 4 -> keyed.join(other.keyBy(Click::user), span)
-                        .map(pair -> paired(Optional.of(pair.first()), Optional.of(pair.second())));
-                case 5 -> keyed.outerJoin(other.keyBy(Click::user), span)
-                        .map(pair -> paired(pair.first(), pair.second()));
-                default -> keyed.joinLatest(other.keyBy(Click::user), span)
-                        .map(pair -> paired(Optional.of(pair.first()), pair.second()));
+                case 4 ->
+                    keyed.join(other.keyBy(Click::user), span)
+                            .map(pair -> paired(Optional.of(pair.first()), Optional.of(pair.second())));
+                case 5 ->
+                    keyed.outerJoin(other.keyBy(Click::user), span).map(pair -> paired(pair.first(), pair.second()));
+                default ->
+                    keyed.joinLatest(other.keyBy(Click::user), span)
+                            .map(pair -> paired(Optional.of(pair.first()), pair.second()));
             };
         }
         return stream;

@@ -116,8 +116,9 @@ public class EndlessTest extends StreamFixture {
                 TO_THE_END);
 
         assertThat(sums).containsExactly(1_000L, 1_000L, 1_000L, 1_000L);
-        assertThat(Results.await(session.graphs())).hasSizeLessThan(3).last().matches(round -> round.id()
-                .value()
-                .matches(".*\\.0{9}[4-9]"));
+        assertThat(Results.await(session.graphs()))
+                .hasSizeLessThan(3)
+                .last()
+                .matches(round -> round.id().value().matches(".*\\.0{9}[4-9]"));
     }
 }

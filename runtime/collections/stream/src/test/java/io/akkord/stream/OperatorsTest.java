@@ -217,10 +217,11 @@ public class OperatorsTest extends StreamFixture {
         var right = clicks(Feed.of(Click.at("z", 15, 2), Click.at("a", 8, 4))).keyBy(Click::user);
 
         assertThat(all(
-                        left.outerJoin(right, Duration.ofMillis(10)).map(pair -> pair.first()
-                                .or(pair::second)
-                                .orElseThrow()
-                                .cents()),
+                        left.outerJoin(right, Duration.ofMillis(10))
+                                .map(pair -> pair.first()
+                                        .or(pair::second)
+                                        .orElseThrow()
+                                        .cents()),
                         StreamOptions.DEFAULT))
                 .containsExactly(1L, 4L, 2L);
     }

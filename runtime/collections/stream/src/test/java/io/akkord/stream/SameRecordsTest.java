@@ -55,14 +55,12 @@ class SameRecordsTest extends StreamFixture {
                     LocalDate.of(2019, 2, 14),
                     Instant.parse("2019-02-14T11:00:00Z"),
                     Optional.empty()));
-    private static final String CSV =
-            """
+    private static final String CSV = """
             city,net_price,day,sold_at,coupon_code
             Köln,1234.5,2019-02-13,2019-02-13T10:30:00Z,5 €
             Besançon,0.25,2019-02-14,2019-02-14T11:00:00Z,
             """;
-    private static final String JSON =
-            """
+    private static final String JSON = """
             {"city":"Köln","net_price":1234.5,"day":"2019-02-13","sold_at":"2019-02-13T10:30:00Z","coupon_code":"5 €"}
             {"city":"Besançon","net_price":0.25,"day":"2019-02-14","sold_at":"2019-02-14T11:00:00Z"}
             """;
@@ -92,8 +90,9 @@ class SameRecordsTest extends StreamFixture {
     static Stream<Named<Saving>> otherSpellings() {
         return Stream.of(
                 edited("empty lines", text -> text.replace("\n", "\n\n")),
-                edited("names as people write them", text -> text.replace("coupon_code", "Coupon Code")
-                        .replace("city", "CITY")),
+                edited(
+                        "names as people write them",
+                        text -> text.replace("coupon_code", "Coupon Code").replace("city", "CITY")),
                 edited("times with an offset", text -> text.replace("T10:30:00Z", " 12:30:00+02:00")),
                 edited("German dates", text -> text.replaceAll("2019-02-(..)(?!T)", "$1.02.2019")),
                 edited("American dates", text -> text.replaceAll("2019-02-(..)(?!T)", "2/$1/2019")),
@@ -108,8 +107,9 @@ class SameRecordsTest extends StreamFixture {
     /** Each is named by the words that all errors must have. */
     static Stream<Named<Saving>> causes() {
         return Stream.of(
-                Named.of("probably not western", text -> text.replace("Köln", "Łódź")
-                        .getBytes("windows-1250")),
+                Named.of(
+                        "probably not western",
+                        text -> text.replace("Köln", "Łódź").getBytes("windows-1250")),
                 Named.of("a tar archive", text -> compressed(Compression.GZIP, tarred(text))),
                 Named.of("an Excel workbook", text -> zipped("[Content_Types].xml", text)),
                 Named.of("truncated", text -> Arrays.copyOf(compressed(Compression.GZIP, text.getBytes(UTF_8)), 40)),
@@ -137,9 +137,11 @@ class SameRecordsTest extends StreamFixture {
 
     @TestFactory
     Stream<DynamicTest> allNameTheSameCause() {
-        return causes().map(cause -> DynamicTest.dynamicTest(cause.getName(), () -> readers(cause.getPayload())
-                .forEach((name, reader) ->
-                        assertThatThrownBy(reader::get, name).as(name).hasMessageContaining(cause.getName()))));
+        return causes().map(cause -> DynamicTest.dynamicTest(
+                cause.getName(),
+                () -> readers(cause.getPayload())
+                        .forEach((name, reader) ->
+                                assertThatThrownBy(reader::get, name).as(name).hasMessageContaining(cause.getName()))));
     }
 
     @Test

@@ -96,9 +96,10 @@ record TablePair(Table left, Table right) {
                             case "TIMESTAMPTZ_NS" -> "TIMESTAMP WITH TIME ZONE";
                             case "TIME_NS" -> "TIME";
                             case "UUID" -> "VARCHAR";
-                            default -> scalar.isNumber()
-                                    ? "NUMBER"
-                                    : scalar.text().startsWith("ENUM") ? "VARCHAR" : scalar.text();
+                            default ->
+                                scalar.isNumber()
+                                        ? "NUMBER"
+                                        : scalar.text().startsWith("ENUM") ? "VARCHAR" : scalar.text();
                         }))
                 .toString();
     }

@@ -338,8 +338,11 @@ public final class TableWriter {
         requireCurrentCaches(url);
         if (isNamed || Recorded.mayChangeCalls()) {
             // A replay repeats the calls that compute the rows, but not the writing.
-            Computed rows = Job.prepare(table.runner, Storage.absolute(url)::equals, attempt -> in(attempt)
-                    .compute(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetchUnrecorded));
+            Computed rows = Job.prepare(
+                    table.runner,
+                    Storage.absolute(url)::equals,
+                    attempt -> in(attempt)
+                            .compute(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetchUnrecorded));
             return noted(url, file.reporting(() -> rows.writeTo(file::writeOnce)));
         }
         AtomicLong rows = new AtomicLong();
@@ -359,12 +362,16 @@ public final class TableWriter {
      * @throws TableException if the query fails, or {@link #partitionBy} was called
      */
     public long to(OutputFormat format, OutputStream out) throws IOException {
-        return Job.read(table.runner, attempt -> in(attempt)
-                        .compute(
-                                format,
-                                false,
-                                CsvOutput.Target.STREAM,
-                                Recorded.mayChangeCalls() ? KeptPartitions::fetchRecorded : KeptPartitions::fetch))
+        return Job.read(
+                        table.runner,
+                        attempt -> in(attempt)
+                                .compute(
+                                        format,
+                                        false,
+                                        CsvOutput.Target.STREAM,
+                                        Recorded.mayChangeCalls()
+                                                ? KeptPartitions::fetchRecorded
+                                                : KeptPartitions::fetch))
                 .writeTo(content -> content.writeTo(out));
     }
 

@@ -52,11 +52,7 @@ class AvroTablesTest extends WithTables {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     'boolean' | true | true
                     'long' | 9007199254740993 | 9007199254740993
                     'float' | 0.1 | 0.1::float
@@ -130,8 +126,9 @@ class AvroTablesTest extends WithTables {
         assertThat(tables.sql("from read_avro('" + folder + "', union_by_name = true)")
                         .guesses())
                 .filteredOn(guess -> guess.contains("declare a default"))
-                .satisfiesExactly(nested -> assertThat(nested).contains("'a.b'"), column -> assertThat(column)
-                        .contains("'b'"));
+                .satisfiesExactly(
+                        nested -> assertThat(nested).contains("'a.b'"),
+                        column -> assertThat(column).contains("'b'"));
     }
 
     @Test

@@ -132,8 +132,7 @@ class EverydayMethodsTest extends WithTables {
     /** A fetched row is the oracle. */
     @Test
     void aFunctionGetsTheValuesThatAFetchedRowHas() {
-        Table table = tables.sql(
-                """
+        Table table = tables.sql("""
                 select ['a,b', null, 'NULL', 'null', '', ' x ', 'it''s', 'back\\slash', '"', '[', 'a=b', e'line\\nbreak', 'é😀', '\\'] as texts,
                   [0.1, 1e300, 'nan', '-inf', -0.0::double, null]::double[] as doubles, [0.1::float]::float[1] as floats,
                   12345678901234567890.123456789012345678 as exact, -0.5 as small, 170141183460469231731687303715884105727 as huge,

@@ -146,12 +146,13 @@ class RecordsTest extends WithTables {
 
     private static void assertSame(List<?> actual, List<?> expected, long seed) {
         assertThat(actual).hasSameSizeAs(expected);
-        IntStream.range(0, actual.size()).forEach(i -> assertThat(actual.get(i))
-                .as("seed %d", seed)
-                .usingRecursiveComparison()
-                .withComparatorForType(Double::compare, Double.class)
-                .withComparatorForType(Float::compare, Float.class)
-                .isEqualTo(expected.get(i)));
+        IntStream.range(0, actual.size())
+                .forEach(i -> assertThat(actual.get(i))
+                        .as("seed %d", seed)
+                        .usingRecursiveComparison()
+                        .withComparatorForType(Double::compare, Double.class)
+                        .withComparatorForType(Float::compare, Float.class)
+                        .isEqualTo(expected.get(i)));
     }
 
     @Test

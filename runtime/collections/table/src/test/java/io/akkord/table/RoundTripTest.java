@@ -95,9 +95,7 @@ class RoundTripTest extends WithTables {
     void aJsonFileIsOneValidArray() {
         Table table = quiet.sql("select unnest(['nan', '-1e-30']::double[]) a, ['-inf'::double] l, '\"NaN\\' s");
         table.write().file(folder + "/a.json");
-        assertThat(folder.resolve("a.json"))
-                .hasContent(
-                        """
+        assertThat(folder.resolve("a.json")).hasContent("""
             [
             {"a":"NaN","l":["-Infinity"],"s":"\\"NaN\\\\"},
             {"a":-1e-30,"l":["-Infinity"],"s":"\\"NaN\\\\"}
@@ -149,17 +147,16 @@ class RoundTripTest extends WithTables {
             List<Column> columns = duck.describe(expected);
             String typed = files + ", columns = {"
                     + Sql.list(columns, column -> Sql.name(column.name()) + ": " + Sql.text(column.type())) + "}";
-            String read =
-                    switch (format) {
-                        case PARQUET -> "read_parquet(" + files + ")";
-                        case JSON -> "read_json(" + typed + ")";
-                        case CSV,
-                                TSV -> "read_csv(%s, auto_detect = false, header = true, delim = '%s', allow_quoted_nulls = %s)"
-                                .formatted(
-                                        typed,
-                                        format == OutputFormat.CSV ? "," : "\t",
-                                        columns.stream().noneMatch(CsvOutput::isText));
-                    };
+            String read = switch (format) {
+                case PARQUET -> "read_parquet(" + files + ")";
+                case JSON -> "read_json(" + typed + ")";
+                case CSV, TSV ->
+                    "read_csv(%s, auto_detect = false, header = true, delim = '%s', allow_quoted_nulls = %s)"
+                            .formatted(
+                                    typed,
+                                    format == OutputFormat.CSV ? "," : "\t",
+                                    columns.stream().noneMatch(CsvOutput::isText));
+            };
             assertThat(duck.text("SELECT list(t)::VARCHAR FROM " + read + " t"))
                     .as(files)
                     .isEqualTo(duck.text("SELECT list(t)::VARCHAR FROM (" + expected + ") t"));

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Files of text in whole queries. */
 class TableFilesTest extends WithTables {
-    private static final String VALUES =
-            """
+    private static final String VALUES = """
             SELECT * FROM (VALUES
               (1::BIGINT, 'a', ' x ', 0.1::DOUBLE, true, DATE '2024-02-29', TIMESTAMP '2024-01-02 03:04:05.000006',
                 TIMESTAMPTZ '2024-01-02 03:04:05+02'),

@@ -57,8 +57,7 @@ class TextOptionsTest extends WithTables {
         for (Map.Entry<String, String> file : files.entrySet()) {
             Files.writeString(folder.resolve(file.getKey()), file.getValue());
         }
-        List<String> calls =
-                """
+        List<String> calls = """
             read_csv('./a.csv', auto_detect = true, compression = 'none', parallel = false, new_line = '\\n', strict_mode = true)
             read_csv('./a.csv', auto_detect = false, columns = {a: 'TEXT', b: 'VARCHAR(9)'})
             read_csv('./a.csv', force_not_null = ['s'], types = ['INT4', 'VARCHAR'])
@@ -74,10 +73,9 @@ class TextOptionsTest extends WithTables {
             read_json('./lists.txt', format = 'newline_delimited')
             read_json('./array.txt', format = 'array')
             read_json('./array.txt', "array" = false)
-            """
-                        .lines()
-                        .map(call -> "FROM " + call.replace("./", folder + "/"))
-                        .toList();
+            """.lines()
+                .map(call -> "FROM " + call.replace("./", folder + "/"))
+                .toList();
         try (Workspace duck = Workspace.open()) {
             assertThat(calls).allSatisfy(from -> {
                 String texts = "SELECT t::VARCHAR FROM (" + from + ") t";

@@ -35,9 +35,7 @@ final class Workbooks {
         parts.put(
                 "xl/workbook.xml",
                 "<workbook xmlns:r='r'><sheets><sheet name='Old' state='hidden' r:id='a'/><sheet name='Data' r:id='b'/></sheets></workbook>");
-        parts.put(
-                "xl/_rels/workbook.xml.rels",
-                """
+        parts.put("xl/_rels/workbook.xml.rels", """
                 <Relationships>
                   <Relationship Id='a' Type='/worksheet' Target='old.xml'/>
                   <Relationship Id='b' Type='/worksheet' Target='/xl/data.xml'/>

@@ -196,12 +196,13 @@ public final class GraphListing implements GraphPage.Source {
             case OPEN -> Row::isOpen;
             case RECENT -> recent();
             case ROUNDS -> Row::isRound;
-            case JOBS, QUERIES -> row -> {
-                Optional<QueryLabel> query = row.graph().details().query();
-                return query.isPresent()
-                        ? queries.add(query.get().id())
-                        : scope == GraphQuery.Scope.JOBS && !row.isRound();
-            };
+            case JOBS, QUERIES ->
+                row -> {
+                    Optional<QueryLabel> query = row.graph().details().query();
+                    return query.isPresent()
+                            ? queries.add(query.get().id())
+                            : scope == GraphQuery.Scope.JOBS && !row.isRound();
+                };
         };
     }
 

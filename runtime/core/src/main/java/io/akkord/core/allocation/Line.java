@@ -14,7 +14,8 @@ final class Line {
      * @param small the party of small graphs, or null if each graph has its own key
      * @param limitedOwner empty unless the owner has a quota
      */
-    record Key(PoolAccount pool, PriorityLevel level, @Nullable Stride small, String limitedOwner, SlotShape shape) {}
+    record Key(
+            PoolAccount pool, PriorityLevel level, @Nullable Stride small, String limitedOwner, SlotShape shape) {}
 
     record Place(Line line, Claimant graph, Want want, double key, long submittedMillis) {}
 

@@ -47,9 +47,8 @@ final class Lines {
 
     private static double key(Claimant graph, Want want, GraphOrdering ordering, long nowNanos) {
         return switch (ordering) {
-            case FAIR_SHARE -> graph.seat().isSmall()
-                    ? 0
-                    : graph.seat().stride().key(nowNanos);
+            case FAIR_SHARE ->
+                graph.seat().isSmall() ? 0 : graph.seat().stride().key(nowNanos);
             case FIFO, PRIORITY -> 0;
             case SHORTEST_JOB -> graph.servedNanos / 1e3 + (double) MOST_STRETCH * want.micros();
             case SHORTEST_REMAINING -> graph.servedNanos / 1e3 + (double) MOST_STRETCH * graph.usage.remainingMicros();

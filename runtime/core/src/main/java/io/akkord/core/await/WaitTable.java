@@ -305,9 +305,10 @@ public final class WaitTable {
 
     /** Gives the next run the unread signals of a name. Those that were stored outside of the journal are gone when a graph has ended. */
     public void passOnUnread(String name, WaitTable next) {
-        Optional.ofNullable(signals.get(name)).ifPresent(kept -> kept.stream()
-                .filter(value -> value.given().stored() == 0)
-                .forEach(value -> next.keptAs(name).add(value)));
+        Optional.ofNullable(signals.get(name))
+                .ifPresent(kept -> kept.stream()
+                        .filter(value -> value.given().stored() == 0)
+                        .forEach(value -> next.keptAs(name).add(value)));
     }
 
     /** Adds a signal that the runtime sends itself. */

@@ -67,17 +67,14 @@ public final class StoredValues {
             return Optional.of(Answer.of(number, Outcome.FULL));
         }
 
-        Answer answer =
-                switch (ask.kind()) {
-                    case READ, AWAIT -> new Answer(number, Outcome.DONE, 0, present);
-                    case TAKE -> new Answer(
-                            number,
-                            Outcome.DONE,
-                            0,
-                            Objects.requireNonNull(items).element());
-                    case COUNT -> new Answer(number, Outcome.DONE, items == null ? 0 : items.size(), NONE);
-                    default -> Answer.of(number, Outcome.DONE);
-                };
+        Answer answer = switch (ask.kind()) {
+            case READ, AWAIT -> new Answer(number, Outcome.DONE, 0, present);
+            case TAKE ->
+                new Answer(
+                        number, Outcome.DONE, 0, Objects.requireNonNull(items).element());
+            case COUNT -> new Answer(number, Outcome.DONE, items == null ? 0 : items.size(), NONE);
+            default -> Answer.of(number, Outcome.DONE);
+        };
         change(ask).ifPresent(recorder);
         return Optional.of(answer);
     }

@@ -57,10 +57,11 @@ public final class AwaitedCodec {
         return switch (tag) {
             case DELAY -> new Awaited.Delay(Duration.ofMillis(in.unsigned()));
             case TIME -> new Awaited.Time(Instant.ofEpochMilli(in.signed()));
-            case SIGNAL -> new Awaited.Signal(
-                    in.text(),
-                    in.text(),
-                    in.atEnd() ? Optional.empty() : Optional.of(Duration.ofMillis(in.unsigned())));
+            case SIGNAL ->
+                new Awaited.Signal(
+                        in.text(),
+                        in.text(),
+                        in.atEnd() ? Optional.empty() : Optional.of(Duration.ofMillis(in.unsigned())));
             case RESULT -> new Awaited.Result(new GraphId(in.text()), in.text(), in.text());
             case RUN_TIME -> new Awaited.RunTime();
             case RUNS -> new Awaited.Runs();

@@ -55,16 +55,17 @@ public final class CoreInspector {
     /** All graphs' rows, held results and awaited inputs, for a status line. */
     public static String describe(WorkerCore core) {
         StringBuilder text = new StringBuilder();
-        core.graphs().forEach(graph -> text.append(graph.id)
-                .append(": rows ")
-                .append(graph.withRows().size())
-                .append(", awaited ")
-                .append(graph.all(local -> local.awaited).size())
-                .append(", held ")
-                .append(graph.all(local -> local.held).size())
-                .append(", unrecorded ")
-                .append(graph.all(local -> local.unrecorded != null).size())
-                .append("; "));
+        core.graphs()
+                .forEach(graph -> text.append(graph.id)
+                        .append(": rows ")
+                        .append(graph.withRows().size())
+                        .append(", awaited ")
+                        .append(graph.all(local -> local.awaited).size())
+                        .append(", held ")
+                        .append(graph.all(local -> local.held).size())
+                        .append(", unrecorded ")
+                        .append(graph.all(local -> local.unrecorded != null).size())
+                        .append("; "));
         return text.toString();
     }
 
@@ -123,8 +124,9 @@ public final class CoreInspector {
 
     private static List<String> userErrors(WorkerGraph graph) {
         Map<LocalTask, Integer> users = new HashMap<>();
-        graph.withRows().forEach(local -> Arrays.stream(Objects.requireNonNull(local.row).needs)
-                .forEach(input -> users.merge(input, 1, Integer::sum)));
+        graph.withRows()
+                .forEach(local -> Arrays.stream(Objects.requireNonNull(local.row).needs)
+                        .forEach(input -> users.merge(input, 1, Integer::sum)));
         return graph.all(local -> local.users - (local.keeping ? 1 : 0) != users.getOrDefault(local, 0)).stream()
                 .map(local -> "task " + local.task + " counts " + local.users + " users instead of "
                         + users.getOrDefault(local, 0))

@@ -30,9 +30,10 @@ class IntMapTest {
                         expected.put(key, value);
                     }
                     case 2, 3 -> assertThat(map.remove(key)).as("seed %d", seed).isEqualTo(expected.remove(key));
-                    case 4 -> assertThat(map.computeIfAbsent(key, k -> value))
-                            .as("seed %d", seed)
-                            .isEqualTo(expected.computeIfAbsent(key, k -> value));
+                    case 4 ->
+                        assertThat(map.computeIfAbsent(key, k -> value))
+                                .as("seed %d", seed)
+                                .isEqualTo(expected.computeIfAbsent(key, k -> value));
                     default -> {
                         assertThat(map.get(key)).as("seed %d", seed).isEqualTo(expected.get(key));
                         assertThat(map.containsKey(key)).as("seed %d", seed).isEqualTo(expected.containsKey(key));

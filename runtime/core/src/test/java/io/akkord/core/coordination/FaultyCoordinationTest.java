@@ -70,18 +70,15 @@ class FaultyCoordinationTest {
     }
 
     private void addJob() {
-        Ask ask =
-                switch (random.nextInt(4)) {
-                    case 0 -> {
-                        put.add(put.size());
-                        yield Ask.of(Kind.PUT, "q")
-                                .with(ByteBuffer.allocate(4)
-                                        .putInt(put.size() - 1)
-                                        .array());
-                    }
-                    case 1 -> Ask.of(Kind.TAKE, "q");
-                    default -> Ask.permit(oneOf(LIMITS));
-                };
+        Ask ask = switch (random.nextInt(4)) {
+            case 0 -> {
+                put.add(put.size());
+                yield Ask.of(Kind.PUT, "q")
+                        .with(ByteBuffer.allocate(4).putInt(put.size() - 1).array());
+            }
+            case 1 -> Ask.of(Kind.TAKE, "q");
+            default -> Ask.permit(oneOf(LIMITS));
+        };
         ArbiterClient asker = oneOf(askers);
         jobs.add(new Job(asker, ask, asker.ask(ask)));
     }

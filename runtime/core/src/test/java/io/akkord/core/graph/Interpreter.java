@@ -115,8 +115,9 @@ public final class Interpreter {
                 case 1 -> ((Operation1<Object, Object>) operation).apply(a.get(0));
                 case 2 -> ((Operation2<Object, Object, Object>) operation).apply(a.get(0), a.get(1));
                 case 3 -> ((Operation3<Object, Object, Object, Object>) operation).apply(a.get(0), a.get(1), a.get(2));
-                default -> ((Operation4<Object, Object, Object, Object, Object>) operation)
-                        .apply(a.get(0), a.get(1), a.get(2), a.get(3));
+                default ->
+                    ((Operation4<Object, Object, Object, Object, Object>) operation)
+                            .apply(a.get(0), a.get(1), a.get(2), a.get(3));
             };
         } catch (Exception e) {
             throw new AssertionError(e);

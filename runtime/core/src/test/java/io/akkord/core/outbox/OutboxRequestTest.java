@@ -37,9 +37,10 @@ class OutboxRequestTest {
         assertThat(GraphOptions.class.getRecordComponents())
                 .as("the options that a start stores")
                 .hasSize(11);
-        assertThat(requests).allSatisfy(request -> assertThat(OutboxRequest.decode(request.encode()))
-                .usingRecursiveComparison()
-                .isEqualTo(request));
+        assertThat(requests)
+                .allSatisfy(request -> assertThat(OutboxRequest.decode(request.encode()))
+                        .usingRecursiveComparison()
+                        .isEqualTo(request));
         assertThat(requests)
                 .map(request -> HexFormat.of().formatHex(request.encode()))
                 .containsExactly(

@@ -79,12 +79,11 @@ class RandomPoolsTest {
         }
 
         private PoolWorker next(PoolWorker worker, int desired) {
-            State state =
-                    switch (worker.state()) {
-                        case QUEUED -> State.STARTING;
-                        case LEAVING -> State.LEAVING;
-                        default -> random.nextInt(8) < desired ? State.BUSY : State.IDLE;
-                    };
+            State state = switch (worker.state()) {
+                case QUEUED -> State.STARTING;
+                case LEAVING -> State.LEAVING;
+                default -> random.nextInt(8) < desired ? State.BUSY : State.IDLE;
+            };
             return new PoolWorker(worker.name(), state, state.hasJoined() ? random.nextInt(3) : 0);
         }
 

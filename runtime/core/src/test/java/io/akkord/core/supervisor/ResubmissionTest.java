@@ -43,8 +43,9 @@ class ResubmissionTest {
 
         assertThat(submit(first)).isEqualTo(SubmissionReply.TAKEN);
         assertThat(submit(parts(TaskOptions.DEFAULT.withPriority(1))))
-                .isInstanceOfSatisfying(SubmissionReply.Refused.class, refused -> assertThat(refused.why())
-                        .contains("has different options"));
+                .isInstanceOfSatisfying(
+                        SubmissionReply.Refused.class,
+                        refused -> assertThat(refused.why()).contains("has different options"));
         assertThat(submit(first)).isEqualTo(SubmissionReply.TAKEN);
         assertThat(bench.journal).as("nothing of this is recorded").hasSize(recorded);
     }

@@ -259,9 +259,10 @@ class WaitDecisionsTest {
                 bench.leave("a");
                 bench.join("a");
             }
-            default -> tasks().filter(task -> bench.view().tasks().has(task, TaskTable.DISPATCHED))
-                    .findFirst()
-                    .ifPresent(task -> bench.complete("a", Completions.INLINE, task));
+            default ->
+                tasks().filter(task -> bench.view().tasks().has(task, TaskTable.DISPATCHED))
+                        .findFirst()
+                        .ifPresent(task -> bench.complete("a", Completions.INLINE, task));
         }
         return acknowledged;
     }

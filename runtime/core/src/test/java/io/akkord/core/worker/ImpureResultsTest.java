@@ -127,9 +127,11 @@ class ImpureResultsTest {
         pushed();
         dispatchImpure();
         assertThat(worker.startedTasks()).containsExactly(READER);
-        assertThat(worker.said).anySatisfy(message -> assertThat(message)
-                .isInstanceOfSatisfying(ToSupervisor.Refused.class, given -> assertThat(given.tasks())
-                        .containsExactly(MADE_TWICE)));
+        assertThat(worker.said)
+                .anySatisfy(message -> assertThat(message)
+                        .isInstanceOfSatisfying(
+                                ToSupervisor.Refused.class,
+                                given -> assertThat(given.tasks()).containsExactly(MADE_TWICE)));
     }
 
     @Test

@@ -195,12 +195,14 @@ public final class ClassFile {
                     case FIELD, METHOD, INTERFACE_METHOD -> text(member(constant), own);
                     case HANDLE -> link.first() + text(link.second(), own);
                     case NAME_AND_TYPE -> text(link.first(), own) + text(link.second(), own);
-                    case DYNAMIC, CALL_SITE -> IntStream.of(bootstraps.get(link.first()))
-                                    .mapToObj(each -> text(each, own))
-                                    .collect(Collectors.joining(","))
-                            + text(link.second(), own);
+                    case DYNAMIC, CALL_SITE ->
+                        IntStream.of(bootstraps.get(link.first()))
+                                        .mapToObj(each -> text(each, own))
+                                        .collect(Collectors.joining(","))
+                                + text(link.second(), own);
                     default -> text(link.first(), own);
-                } + ")";
+                }
+                + ")";
     }
 
     String text(Member member, OwnMembers own) {
@@ -219,9 +221,8 @@ public final class ClassFile {
                 case FIELD -> uses.add(use(writes ? Kind.WRITE : Kind.READ, link));
                 case METHOD, INTERFACE_METHOD -> uses.add(use(Kind.CALL, link));
                 case HANDLE -> addUse(link.second(), false, uses);
-                case CALL_SITE -> IntStream.of(bootstraps.get(link.first()))
-                        .skip(1)
-                        .forEach(each -> addUse(each, false, uses));
+                case CALL_SITE ->
+                    IntStream.of(bootstraps.get(link.first())).skip(1).forEach(each -> addUse(each, false, uses));
                 default -> {}
             }
         }
@@ -247,10 +248,11 @@ public final class ClassFile {
             case LONG, DOUBLE -> in.readLong();
             case CLASS, STRING, METHOD_TYPE -> new Link(tag, in.readUnsignedShort(), 0);
             case HANDLE -> new Link(tag, in.readUnsignedByte(), in.readUnsignedShort());
-            case FIELD, METHOD, INTERFACE_METHOD, NAME_AND_TYPE, DYNAMIC, CALL_SITE -> new Link(
-                    tag, in.readUnsignedShort(), in.readUnsignedShort());
-            default -> throw new IOException(
-                    "a class has a constant of the unknown kind " + tag + "; compile the program with javac");
+            case FIELD, METHOD, INTERFACE_METHOD, NAME_AND_TYPE, DYNAMIC, CALL_SITE ->
+                new Link(tag, in.readUnsignedShort(), in.readUnsignedShort());
+            default ->
+                throw new IOException(
+                        "a class has a constant of the unknown kind " + tag + "; compile the program with javac");
         };
     }
 

@@ -109,9 +109,11 @@ final class EnumSwitches {
     private Map<String, String> table(Member table) {
         return tables.computeIfAbsent(table, isNew -> {
             Map<String, String> names = new TreeMap<>();
-            neighbor(table.owner()).ifPresent(owner -> owner.methods().stream()
-                    .filter(method -> Stream.of("<clinit>", table.name()).anyMatch(method.name()::equals))
-                    .forEach(method -> readTable(StepReader.read(owner, method), table.name(), names)));
+            neighbor(table.owner())
+                    .ifPresent(owner -> owner.methods().stream()
+                            .filter(method ->
+                                    Stream.of("<clinit>", table.name()).anyMatch(method.name()::equals))
+                            .forEach(method -> readTable(StepReader.read(owner, method), table.name(), names)));
             return names;
         });
     }

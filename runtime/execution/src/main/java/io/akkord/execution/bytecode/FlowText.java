@@ -23,11 +23,12 @@ final class FlowText {
             out.text.append('\n');
             out.write(names.apply(node.step()));
             node.operands().forEach(out::write);
-            node.edges().forEach(edge -> out.text
-                    .append(" >")
-                    .append(edge.node())
-                    .append(':')
-                    .append(edge.label()));
+            node.edges()
+                    .forEach(edge -> out.text
+                            .append(" >")
+                            .append(edge.node())
+                            .append(':')
+                            .append(edge.label()));
         }
         for (int i = 0; i < out.merges.size(); i++) {
             Merge merge = out.merges.get(i);

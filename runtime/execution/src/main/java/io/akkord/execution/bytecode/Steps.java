@@ -101,8 +101,9 @@ final class Steps {
     /** Whether these steps are entered only at the first one, and no jump leaves them before the last one. */
     boolean isClosed(int first, int last) {
         return handlers.stream().noneMatch(handler -> handler.target() > first && handler.target() <= last)
-                && IntStream.range(0, size()).allMatch(at -> get(at).targets().stream()
-                        .allMatch(target -> (at >= first && at < last) == (target > first && target <= last)));
+                && IntStream.range(0, size())
+                        .allMatch(at -> get(at).targets().stream()
+                                .allMatch(target -> (at >= first && at < last) == (target > first && target <= last)));
     }
 
     void replace(int at, Step step) {

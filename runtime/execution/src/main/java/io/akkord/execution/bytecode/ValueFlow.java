@@ -154,8 +154,9 @@ final class ValueFlow {
         if (mayThrow(step)) {
             List<Object> caught = new ArrayList<>(frame.subList(0, locals));
             caught.add(new Result(number));
-            steps.handlersAt(node.position()).forEach(handler -> node.edges()
-                    .add(new Edge(handler.type(), follow(Steps.positionOf(handler.target()), caught))));
+            steps.handlersAt(node.position())
+                    .forEach(handler -> node.edges()
+                            .add(new Edge(handler.type(), follow(Steps.positionOf(handler.target()), caught))));
         }
     }
 

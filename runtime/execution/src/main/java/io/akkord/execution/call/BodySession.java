@@ -194,9 +194,10 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     void refuseEffects(Collection<? extends Task<?>> tasks, String how) {
         if (recordsAllCalls()
                 && !own.id().isTransient()
-                && tasks.stream().anyMatch(task -> !TaskSearch.find(
-                                task, each -> each.options().effect())
-                        .isEmpty())) {
+                && tasks.stream()
+                        .anyMatch(task -> !TaskSearch.find(
+                                        task, each -> each.options().effect())
+                                .isEmpty())) {
             throw new GraphRejectedException(
                     "effects that are " + how
                             + " cannot be recorded as calls of this workflow, so a replay would repeat them; pass them to Session.current().compute");
@@ -233,8 +234,9 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
                 other,
                 name,
                 value,
-                key -> key.ifPresentOrElse(unique -> outer().signal(other, name, value, unique), () -> outer().signal(
-                                other, name, value)));
+                key -> key.ifPresentOrElse(
+                        unique -> outer().signal(other, name, value, unique),
+                        () -> outer().signal(other, name, value)));
     }
 
     @Override
@@ -245,8 +247,11 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
 
     @Override
     public void signalWithStart(String graph, Task<?> workflow, String name, Object value, String idempotencyKey) {
-        actions.signal(GraphId.of(graph), name, idempotencyKey, unique -> outer().signalWithStart(
-                        graph, workflow, name, value, idempotencyKey));
+        actions.signal(
+                GraphId.of(graph),
+                name,
+                idempotencyKey,
+                unique -> outer().signalWithStart(graph, workflow, name, value, idempotencyKey));
     }
 
     @Override
@@ -261,8 +266,10 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     @Override
     public <T> Task<T> publish(String name, Task<T> task) {
         Task<T> published = published(name);
-        actions.on(((Awaited.Result) published.awaited().orElseThrow()).graph(), "publish", () -> outer().publish(
-                        name, task));
+        actions.on(
+                ((Awaited.Result) published.awaited().orElseThrow()).graph(),
+                "publish",
+                () -> outer().publish(name, task));
         return published;
     }
 

@@ -70,11 +70,12 @@ public final class ProgramCalls {
 
     /** Whether these tasks may have an effect, directly or in tasks that they return or call. */
     public static boolean mayAct(Collection<? extends Task<?>> tasks) {
-        return tasks.stream().anyMatch(root -> !TaskSearch.find(
-                        root,
-                        task -> task.kind() == Task.Kind.GROW
-                                || (task.options().impure() && task.kind() != Task.Kind.AWAIT))
-                .isEmpty());
+        return tasks.stream()
+                .anyMatch(root -> !TaskSearch.find(
+                                root,
+                                task -> task.kind() == Task.Kind.GROW
+                                        || (task.options().impure() && task.kind() != Task.Kind.AWAIT))
+                        .isEmpty());
     }
 
     private GraphId nameOf(Graph graph) {

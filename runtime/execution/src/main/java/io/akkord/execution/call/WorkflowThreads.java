@@ -139,8 +139,9 @@ public final class WorkflowThreads {
     }
 
     private static boolean sharesClass(Set<Method> one, Set<Method> other) {
-        return one.stream().filter(WorkflowThreads::isOfUser).anyMatch(method -> other.stream()
-                .anyMatch(each -> each.type().equals(method.type())));
+        return one.stream()
+                .filter(WorkflowThreads::isOfUser)
+                .anyMatch(method -> other.stream().anyMatch(each -> each.type().equals(method.type())));
     }
 
     private static Stream<Method> enclosing(Method method) {

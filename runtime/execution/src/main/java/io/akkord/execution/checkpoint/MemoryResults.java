@@ -82,11 +82,14 @@ final class MemoryResults implements ResultFiles {
 
     @Override
     public List<String> folders() throws IOException {
-        return Surroundings.read(RESOURCE, () -> "listing all graphs", () -> files.keySet().stream()
-                .map(file -> file.substring(0, file.indexOf('/')))
-                .distinct()
-                .sorted()
-                .toList());
+        return Surroundings.read(
+                RESOURCE,
+                () -> "listing all graphs",
+                () -> files.keySet().stream()
+                        .map(file -> file.substring(0, file.indexOf('/')))
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
     private Map<String, ChunkedBytes> within(String folder) {
@@ -97,9 +100,12 @@ final class MemoryResults implements ResultFiles {
     public List<String> names(String folder) throws IOException {
         return within(folder).isEmpty()
                 ? List.of()
-                : Surroundings.read(RESOURCE, action("listing", folder), () -> within(folder).keySet().stream()
-                        .map(file -> file.substring(folder.length() + 1))
-                        .toList());
+                : Surroundings.read(
+                        RESOURCE,
+                        action("listing", folder),
+                        () -> within(folder).keySet().stream()
+                                .map(file -> file.substring(folder.length() + 1))
+                                .toList());
     }
 
     @Override

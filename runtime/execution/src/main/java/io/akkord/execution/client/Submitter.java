@@ -112,8 +112,8 @@ final class Submitter {
         List<byte[]> parts = upload.encoded().parts();
         int before = parts.size() - 1;
         return parts(upload.graph(), upload.carrier(), parts.subList(0, before), part)
-                .thenCompose(
-                        done -> upload.graph().ask(client -> upload.closing().command(parts.get(before), client)))
+                .thenCompose(done ->
+                        upload.graph().ask(client -> upload.closing().command(parts.get(before), client)))
                 .thenCompose(reply -> {
                     if (reply instanceof ClientReply.PartTaken wanted) {
                         return sendAgain(wanted.next(), tries, upload);

@@ -65,8 +65,9 @@ final class ShellReach {
         switch (use.kind()) {
             case CALL -> followAll(owner.uses(use.name()::equals));
             case READ -> read(new ShellVariable(use.owner(), use.name()));
-            case WRITE -> throw new OperationRefusedException("an operation assigns to the shell's variable "
-                    + use.name() + ", of which a worker has only a copy; return the value instead");
+            case WRITE ->
+                throw new OperationRefusedException("an operation assigns to the shell's variable " + use.name()
+                        + ", of which a worker has only a copy; return the value instead");
         }
     }
 

@@ -36,12 +36,14 @@ record NamedValues<T>(CoordinationClient client, ValueCodec codec, String name, 
         Answer answer = Objects.requireNonNull(client.answered(ask, wait).answer());
         return switch (answer.outcome()) {
             case DONE, DENIED, FENCED -> answer;
-            case FULL -> throw new AkkordException("there is no room for " + name
-                    + ": all variables, events and queues together hold at most " + StoredValues.MOST_VALUES
-                    + " values and " + StoredValues.MOST_MEBIBYTES + " MiB; clear or take some");
-            case UNKNOWN -> throw new ClusterUnavailableException(
-                    name + " may or may not have been changed: this process was out of contact for"
-                            + " akkord.coordinator.lock-lease; check the value before you try again");
+            case FULL ->
+                throw new AkkordException("there is no room for " + name
+                        + ": all variables, events and queues together hold at most " + StoredValues.MOST_VALUES
+                        + " values and " + StoredValues.MOST_MEBIBYTES + " MiB; clear or take some");
+            case UNKNOWN ->
+                throw new ClusterUnavailableException(
+                        name + " may or may not have been changed: this process was out of contact for"
+                                + " akkord.coordinator.lock-lease; check the value before you try again");
         };
     }
 

@@ -67,15 +67,15 @@ final class DirectTask {
         if (hasGrown) {
             return inputs.get(0).read(part);
         }
-        DirectResults.Kept value =
-                switch (task.kind()) {
-                    case LITERAL -> DirectResults.plain(task.literalValue()
-                            .filter(held -> held != Declaration.Argument.NULL)
-                            .orElse(null));
-                    case PART -> DirectResults.plain(inputs.get(0).read(selectedPart()));
-                    case GATHER -> DirectResults.plain(Collections.unmodifiableList(arguments()));
-                    default -> Objects.requireNonNull(result);
-                };
+        DirectResults.Kept value = switch (task.kind()) {
+            case LITERAL ->
+                DirectResults.plain(task.literalValue()
+                        .filter(held -> held != Declaration.Argument.NULL)
+                        .orElse(null));
+            case PART -> DirectResults.plain(inputs.get(0).read(selectedPart()));
+            case GATHER -> DirectResults.plain(Collections.unmodifiableList(arguments()));
+            default -> Objects.requireNonNull(result);
+        };
         return value.read(part);
     }
 

@@ -17,8 +17,9 @@ public record ServedResults(ResultStore results, CheckpointStore checkpoints) im
 
     @Override
     public Optional<List<EncodedValue>> findParts(String graph, int task, int[] parts) {
-        return results.parts().encoded(graph, task, parts).or(() -> new StoredResults(checkpoints)
-                .findParts(graph, task, parts));
+        return results.parts()
+                .encoded(graph, task, parts)
+                .or(() -> new StoredResults(checkpoints).findParts(graph, task, parts));
     }
 
     @Override

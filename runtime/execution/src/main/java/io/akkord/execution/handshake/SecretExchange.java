@@ -93,12 +93,11 @@ public final class SecretExchange {
 
     /** What this end says next. */
     public byte[] say() {
-        byte[] next =
-                switch (said) {
-                    case 0 -> join(MAGIC, own);
-                    case 1 -> join(own, proof(LISTENING));
-                    default -> proof(CONNECTING);
-                };
+        byte[] next = switch (said) {
+            case 0 -> join(MAGIC, own);
+            case 1 -> join(own, proof(LISTENING));
+            default -> proof(CONNECTING);
+        };
         said++;
         return next;
     }
@@ -113,18 +112,17 @@ public final class SecretExchange {
         if (words.length < awaited()) {
             throw new EOFException("the connection ended");
         }
-        boolean right =
-                switch (said) {
-                    case 0 -> {
-                        others = Arrays.copyOfRange(words, MAGIC.length, words.length);
-                        yield Arrays.equals(MAGIC, Arrays.copyOf(words, MAGIC.length));
-                    }
-                    case 1 -> {
-                        others = Arrays.copyOf(words, NUMBER);
-                        yield isProof(LISTENING, Arrays.copyOfRange(words, NUMBER, words.length));
-                    }
-                    default -> isProof(CONNECTING, words);
-                };
+        boolean right = switch (said) {
+            case 0 -> {
+                others = Arrays.copyOfRange(words, MAGIC.length, words.length);
+                yield Arrays.equals(MAGIC, Arrays.copyOf(words, MAGIC.length));
+            }
+            case 1 -> {
+                others = Arrays.copyOf(words, NUMBER);
+                yield isProof(LISTENING, Arrays.copyOfRange(words, NUMBER, words.length));
+            }
+            default -> isProof(CONNECTING, words);
+        };
         if (!right) {
             throw connects ? NotAdmittedException.byListener(secret) : NotAdmittedException.ofStranger(secret);
         }

@@ -128,8 +128,8 @@ final class TlsConnection implements Connection {
         sealed.clear();
         while (bytes.hasRemaining()) {
             switch (engine.wrap(bytes, sealed).getStatus()) {
-                case BUFFER_OVERFLOW -> sealed =
-                        ByteBuffer.allocate(2 * sealed.capacity()).put(sealed.flip());
+                case BUFFER_OVERFLOW ->
+                    sealed = ByteBuffer.allocate(2 * sealed.capacity()).put(sealed.flip());
                 case CLOSED -> throw new SSLException("the connection has ended");
                 default -> {}
             }

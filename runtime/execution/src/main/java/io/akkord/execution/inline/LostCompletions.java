@@ -29,8 +29,8 @@ public final class LostCompletions {
     boolean isLost(TaskRow row, OperationSpec operation, Supplier<String> key) {
         Predicate<String> selected = keys;
         return switch (operation.kind()) {
-            case CALL, FOLD, FUSED, GROW, GROW_FROM_PARTS -> next.getAndSet(false)
-                    || (selected != null && selected.test(key.get()) && lost.add(row.effectToken()));
+            case CALL, FOLD, FUSED, GROW, GROW_FROM_PARTS ->
+                next.getAndSet(false) || (selected != null && selected.test(key.get()) && lost.add(row.effectToken()));
             default -> false;
         };
     }

@@ -17,8 +17,9 @@ public final class KotlinClasses {
                 return Optional.empty();
             }
 
-            return constant(type, "INSTANCE", type).or(() -> Optional.ofNullable(type.getDeclaringClass())
-                    .flatMap(outer -> constant(outer, type.getSimpleName(), type)));
+            return constant(type, "INSTANCE", type)
+                    .or(() -> Optional.ofNullable(type.getDeclaringClass())
+                            .flatMap(outer -> constant(outer, type.getSimpleName(), type)));
         }
     };
 

@@ -72,8 +72,10 @@ final class DeclaringClasses {
                 Arrays.stream(listed.getURLs()).forEach(url -> roots.put(url.toString(), url));
             }
         }
-        Stream.concat(loader.resources(""), loader.resources(MANIFEST).filter(url -> url.getProtocol()
-                        .equals("jar")))
+        Stream.concat(
+                        loader.resources(""),
+                        loader.resources(MANIFEST)
+                                .filter(url -> url.getProtocol().equals("jar")))
                 .forEach(url -> roots.put(url.toString(), url));
         return List.copyOf(roots.values());
     }

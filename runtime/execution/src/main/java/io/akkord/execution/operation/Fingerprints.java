@@ -192,11 +192,13 @@ final class Fingerprints {
 
     /** @param method empty for an object that is a function */
     private synchronized long ofCode(String method, String descriptor, Form form) {
-        return ofMethods.computeIfAbsent(form.ordinal() + method + descriptor, isNew -> methods(form)
-                .map(all -> method.isEmpty()
-                        ? form.fingerprint(all.all(), 0)
-                        : form.fingerprint(all.own(method, descriptor), all.reached(method, descriptor)))
-                .orElse(ofFile));
+        return ofMethods.computeIfAbsent(
+                form.ordinal() + method + descriptor,
+                isNew -> methods(form)
+                        .map(all -> method.isEmpty()
+                                ? form.fingerprint(all.all(), 0)
+                                : form.fingerprint(all.own(method, descriptor), all.reached(method, descriptor)))
+                        .orElse(ofFile));
     }
 
     /** Empty if there is no file, or it has constants of a kind that is not known. */

@@ -28,10 +28,11 @@ final class HandleFunctions {
             case 4 -> (Operation4<?, ?, ?, ?, ?>) (a, b, c, d) -> call(spreading, a, b, c, d);
             case 5 -> (Operation5<?, ?, ?, ?, ?, ?>) (a, b, c, d, e) -> call(spreading, a, b, c, d, e);
             case 6 -> (Operation6<?, ?, ?, ?, ?, ?, ?>) (a, b, c, d, e, f) -> call(spreading, a, b, c, d, e, f);
-            case 7 -> (Operation7<?, ?, ?, ?, ?, ?, ?, ?>)
-                    (a, b, c, d, e, f, g) -> call(spreading, a, b, c, d, e, f, g);
-            case 8 -> (Operation8<?, ?, ?, ?, ?, ?, ?, ?, ?>)
-                    (a, b, c, d, e, f, g, h) -> call(spreading, a, b, c, d, e, f, g, h);
+            case 7 ->
+                (Operation7<?, ?, ?, ?, ?, ?, ?, ?>) (a, b, c, d, e, f, g) -> call(spreading, a, b, c, d, e, f, g);
+            case 8 ->
+                (Operation8<?, ?, ?, ?, ?, ?, ?, ?, ?>)
+                        (a, b, c, d, e, f, g, h) -> call(spreading, a, b, c, d, e, f, g, h);
             default -> throw new IllegalArgumentException("no operation has " + arity + " parameters");
         };
     }

@@ -99,15 +99,14 @@ public final class OperationEncoder implements ValueEncoder {
 
     @Override
     public OperationSpec operation(Operation operation, Task.Kind kind) {
-        OperationSpec.Kind row =
-                switch (kind) {
-                    case CALL -> OperationSpec.Kind.CALL;
-                    case FOLD -> OperationSpec.Kind.FOLD;
-                    case GROW -> OperationSpec.Kind.GROW;
-                    case METHOD -> OperationSpec.Kind.METHOD;
-                    case ANSWER -> OperationSpec.Kind.ANSWER;
-                    case GATHER, LITERAL, PART, AWAIT -> throw new IllegalArgumentException(kind + " has no operation");
-                };
+        OperationSpec.Kind row = switch (kind) {
+            case CALL -> OperationSpec.Kind.CALL;
+            case FOLD -> OperationSpec.Kind.FOLD;
+            case GROW -> OperationSpec.Kind.GROW;
+            case METHOD -> OperationSpec.Kind.METHOD;
+            case ANSWER -> OperationSpec.Kind.ANSWER;
+            case GATHER, LITERAL, PART, AWAIT -> throw new IllegalArgumentException(kind + " has no operation");
+        };
         if (operation instanceof Declaration.Reference reference) {
             return byName(reference);
         }
@@ -130,9 +129,11 @@ public final class OperationEncoder implements ValueEncoder {
             return spec;
         }
         Fingerprints.Form form = Fingerprints.Form.in(clusterVersion());
-        return spec.withFingerprint(source.codeFingerprint(form, () -> classOf(operation, spec.className())
-                .map(type -> Fingerprints.ofCode(type, spec, form))
-                .orElse(spec.fingerprint())));
+        return spec.withFingerprint(source.codeFingerprint(
+                form,
+                () -> classOf(operation, spec.className())
+                        .map(type -> Fingerprints.ofCode(type, spec, form))
+                        .orElse(spec.fingerprint())));
     }
 
     /** A reference through an interface does not show the annotation of the implementation, so the task would not be an effect. */

@@ -62,16 +62,17 @@ public final class OutboxWriter {
     }
 
     private static AkkordException explain(SQLException e, ClientReply.OutboxPlace place, GraphId graph) {
-        AkkordException explained =
-                switch (String.valueOf(e.getSQLState())) {
-                    case "42P01", "3F000" -> otherDatabase(place);
-                    case "42501" -> new GraphRejectedException(
-                            "the user of this connection may not write the outbox; its owner can run: GRANT USAGE ON SCHEMA "
-                                    + place.schema() + " TO <user>; GRANT INSERT ON " + place.schema()
-                                    + ".outbox TO <user>");
-                    default -> new AkkordException("the request for graph " + graph
-                            + " could not be added to the transaction: " + e.getMessage());
-                };
+        AkkordException explained = switch (String.valueOf(e.getSQLState())) {
+            case "42P01", "3F000" -> otherDatabase(place);
+            case "42501" ->
+                new GraphRejectedException(
+                        "the user of this connection may not write the outbox; its owner can run: GRANT USAGE ON SCHEMA "
+                                + place.schema() + " TO <user>; GRANT INSERT ON " + place.schema()
+                                + ".outbox TO <user>");
+            default ->
+                new AkkordException(
+                        "the request for graph " + graph + " could not be added to the transaction: " + e.getMessage());
+        };
         explained.initCause(e);
         return explained;
     }

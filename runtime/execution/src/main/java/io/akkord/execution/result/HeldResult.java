@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class HeldResult {
 
     /** What a result looked like at one moment. */
-    record View(@Nullable ResultSnapshot value, byte @Nullable [] encoded, @Nullable SpillFile file) {
+    record View(
+            @Nullable ResultSnapshot value,
+            byte @Nullable [] encoded,
+            @Nullable SpillFile file) {
 
         boolean isInMemory() {
             return value != null || encoded != null;

@@ -117,11 +117,15 @@ public final class StoredParts {
 
     private Optional<List<EncodedValue>> encoded(String graph, int task, HeldResult whole, int[] parts) {
         if (whole.isStreamed()) {
-            return store.streamed(graph, task, whole, result -> Optional.of(Arrays.stream(parts)
-                            .mapToObj(result::encoded)
-                            .flatMap(Optional::stream)
-                            .toList())
-                    .filter(found -> found.size() == parts.length));
+            return store.streamed(
+                    graph,
+                    task,
+                    whole,
+                    result -> Optional.of(Arrays.stream(parts)
+                                    .mapToObj(result::encoded)
+                                    .flatMap(Optional::stream)
+                                    .toList())
+                            .filter(found -> found.size() == parts.length));
         }
         ResultSnapshot value = whole.view().value();
         if (value != null) {

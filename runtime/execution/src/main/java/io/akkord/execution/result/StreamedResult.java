@@ -26,8 +26,9 @@ record StreamedResult(HeldResult held, ValueCodec codec) {
     }
 
     Optional<EncodedValue> encoded(int part) {
-        return inMemory(part).flatMap(value -> encode(value, part)).or(() -> spilled(part)
-                .map(EncodedSource::toSend));
+        return inMemory(part)
+                .flatMap(value -> encode(value, part))
+                .or(() -> spilled(part).map(EncodedSource::toSend));
     }
 
     private Optional<EncodedValue> encode(ResultSnapshot value, int part) {

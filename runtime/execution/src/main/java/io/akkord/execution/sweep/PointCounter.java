@@ -194,8 +194,9 @@ final class PointCounter implements ClusterListener {
         for (GraphEvent event : commit.events()) {
             Wording.news(event).ifPresent(news -> story.add("graph " + commit.graph() + " " + news));
             if (event instanceof GraphEvent.GraphCompleted || event instanceof GraphEvent.RunBegan) {
-                callsRecorded.keySet().removeIf(task -> task.graph()
-                        .equals(commit.graph().value()));
+                callsRecorded
+                        .keySet()
+                        .removeIf(task -> task.graph().equals(commit.graph().value()));
             } else if (event instanceof GraphEvent.TasksCalled called) {
                 TaskId caller = new TaskId(commit.graph().value(), called.call().task());
                 callsRecorded.put(

@@ -81,16 +81,18 @@ public record RowServer(StoreDatabase database) implements OtherProtocol {
 
     private Call call(int kind, String file, byte[] content, DataInputStream in) throws IOException {
         return switch (kind) {
-            case IS_USED -> () -> {
-                boolean isUsed = database.rows().isPresent();
-                return out -> out.writeBoolean(isUsed);
-            };
+            case IS_USED ->
+                () -> {
+                    boolean isUsed = database.rows().isPresent();
+                    return out -> out.writeBoolean(isUsed);
+                };
             case READ -> reading(file, in.readInt(), in.readInt());
             case WRITE -> writing(file, in.readBoolean(), in.readUTF(), content);
-            case DELETE -> () -> {
-                rows().delete(file);
-                return out -> out.writeBoolean(true);
-            };
+            case DELETE ->
+                () -> {
+                    rows().delete(file);
+                    return out -> out.writeBoolean(true);
+                };
             default -> throw new ProtocolException("a request for rows has the unknown kind " + kind);
         };
     }

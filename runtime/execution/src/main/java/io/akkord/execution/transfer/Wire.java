@@ -76,8 +76,8 @@ final class Wire {
         T orThrow(InetSocketAddress peer, Request request) {
             return switch (status) {
                 case FOUND -> Objects.requireNonNull(value);
-                case MISSING -> throw TransferException.of(
-                        TransferException.Reason.MISSING, peer, request, "not there", null);
+                case MISSING ->
+                    throw TransferException.of(TransferException.Reason.MISSING, peer, request, "not there", null);
                 default -> throw TransferException.of(TransferException.Reason.FAILED, peer, request, text, null);
             };
         }

@@ -12,13 +12,17 @@ final class ArrayForms {
                 float[].class,
                 (out, value) -> {
                     out.unsigned(value.length);
-                    out.elements(value.length, Float.BYTES, (to, from, count) -> to.asFloatBuffer()
-                            .put(value, from, count));
+                    out.elements(
+                            value.length,
+                            Float.BYTES,
+                            (to, from, count) -> to.asFloatBuffer().put(value, from, count));
                 },
                 in -> {
                     float[] value = new float[in.length(Float.BYTES)];
-                    in.elements(value.length, Float.BYTES, (from, at, count) -> from.asFloatBuffer()
-                            .get(value, at, count));
+                    in.elements(
+                            value.length,
+                            Float.BYTES,
+                            (from, at, count) -> from.asFloatBuffer().get(value, at, count));
                     return value;
                 });
         table.add(
@@ -26,13 +30,17 @@ final class ArrayForms {
                 double[].class,
                 (out, value) -> {
                     out.unsigned(value.length);
-                    out.elements(value.length, Double.BYTES, (to, from, count) -> to.asDoubleBuffer()
-                            .put(value, from, count));
+                    out.elements(
+                            value.length,
+                            Double.BYTES,
+                            (to, from, count) -> to.asDoubleBuffer().put(value, from, count));
                 },
                 in -> {
                     double[] value = new double[in.length(Double.BYTES)];
-                    in.elements(value.length, Double.BYTES, (from, at, count) -> from.asDoubleBuffer()
-                            .get(value, at, count));
+                    in.elements(
+                            value.length,
+                            Double.BYTES,
+                            (from, at, count) -> from.asDoubleBuffer().get(value, at, count));
                     return value;
                 });
         table.add(Tags.BOOLEANS, boolean[].class, ArrayForms::writeBooleans, ArrayForms::readBooleans);
@@ -52,13 +60,17 @@ final class ArrayForms {
                 short[].class,
                 (out, value) -> {
                     out.unsigned(value.length);
-                    out.elements(value.length, Short.BYTES, (to, from, count) -> to.asShortBuffer()
-                            .put(value, from, count));
+                    out.elements(
+                            value.length,
+                            Short.BYTES,
+                            (to, from, count) -> to.asShortBuffer().put(value, from, count));
                 },
                 in -> {
                     short[] value = new short[in.length(Short.BYTES)];
-                    in.elements(value.length, Short.BYTES, (from, at, count) -> from.asShortBuffer()
-                            .get(value, at, count));
+                    in.elements(
+                            value.length,
+                            Short.BYTES,
+                            (from, at, count) -> from.asShortBuffer().get(value, at, count));
                     return value;
                 });
         table.add(
@@ -66,13 +78,17 @@ final class ArrayForms {
                 char[].class,
                 (out, value) -> {
                     out.unsigned(value.length);
-                    out.elements(value.length, Character.BYTES, (to, from, count) -> to.asCharBuffer()
-                            .put(value, from, count));
+                    out.elements(
+                            value.length,
+                            Character.BYTES,
+                            (to, from, count) -> to.asCharBuffer().put(value, from, count));
                 },
                 in -> {
                     char[] value = new char[in.length(Character.BYTES)];
-                    in.elements(value.length, Character.BYTES, (from, at, count) -> from.asCharBuffer()
-                            .get(value, at, count));
+                    in.elements(
+                            value.length,
+                            Character.BYTES,
+                            (from, at, count) -> from.asCharBuffer().get(value, at, count));
                     return value;
                 });
         table.add(
@@ -80,13 +96,17 @@ final class ArrayForms {
                 int[].class,
                 (out, value) -> {
                     out.unsigned(value.length);
-                    out.elements(value.length, Integer.BYTES, (to, from, count) -> to.asIntBuffer()
-                            .put(value, from, count));
+                    out.elements(
+                            value.length,
+                            Integer.BYTES,
+                            (to, from, count) -> to.asIntBuffer().put(value, from, count));
                 },
                 in -> {
                     int[] value = new int[in.length(Integer.BYTES)];
-                    in.elements(value.length, Integer.BYTES, (from, at, count) -> from.asIntBuffer()
-                            .get(value, at, count));
+                    in.elements(
+                            value.length,
+                            Integer.BYTES,
+                            (from, at, count) -> from.asIntBuffer().get(value, at, count));
                     return value;
                 });
         table.add(
@@ -94,13 +114,17 @@ final class ArrayForms {
                 long[].class,
                 (out, value) -> {
                     out.unsigned(value.length);
-                    out.elements(value.length, Long.BYTES, (to, from, count) -> to.asLongBuffer()
-                            .put(value, from, count));
+                    out.elements(
+                            value.length,
+                            Long.BYTES,
+                            (to, from, count) -> to.asLongBuffer().put(value, from, count));
                 },
                 in -> {
                     long[] value = new long[in.length(Long.BYTES)];
-                    in.elements(value.length, Long.BYTES, (from, at, count) -> from.asLongBuffer()
-                            .get(value, at, count));
+                    in.elements(
+                            value.length,
+                            Long.BYTES,
+                            (from, at, count) -> from.asLongBuffer().get(value, at, count));
                     return value;
                 });
     }

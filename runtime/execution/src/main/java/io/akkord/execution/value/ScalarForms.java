@@ -80,8 +80,10 @@ final class ScalarForms {
         table.add(Tags.STRING, ValueReader::text);
         table.add(Tags.STRING_CHARS, in -> {
             char[] chars = new char[in.length(Character.BYTES)];
-            in.elements(chars.length, Character.BYTES, (from, at, count) -> from.asCharBuffer()
-                    .get(chars, at, count));
+            in.elements(
+                    chars.length,
+                    Character.BYTES,
+                    (from, at, count) -> from.asCharBuffer().get(chars, at, count));
             return new String(chars);
         });
         table.add(
@@ -110,8 +112,10 @@ final class ScalarForms {
         if (!UnicodeText.isWellFormed(value)) {
             out.oneByte(Tags.STRING_CHARS);
             out.unsigned(value.length());
-            out.elements(value.length(), Character.BYTES, (ByteBuffer to, int from, int count) -> to.asCharBuffer()
-                    .put(value, from, from + count));
+            out.elements(
+                    value.length(),
+                    Character.BYTES,
+                    (ByteBuffer to, int from, int count) -> to.asCharBuffer().put(value, from, from + count));
         } else {
             out.oneByte(Tags.STRING);
             out.text(value);

@@ -65,8 +65,12 @@ final class InputFetches {
             return fetchParts(from, graph, new int[] {task}, new int[][] {parts});
         }
         Relay self = worker.relay();
-        return answer(graph, task, Way.FETCH, arrival -> arrival.fetch(worker.transferClient(), from, self)
-                .whenComplete((size, error) -> note(from.workerId(), error)));
+        return answer(
+                graph,
+                task,
+                Way.FETCH,
+                arrival -> arrival.fetch(worker.transferClient(), from, self)
+                        .whenComplete((size, error) -> note(from.workerId(), error)));
     }
 
     CompletionStage<Runnable> readCheckpoint(String graph, int task, int[] parts) {
@@ -100,21 +104,23 @@ final class InputFetches {
     CompletionStage<Runnable> fetchParts(WorkerAddress from, String graph, int[] tasks, int[][] parts) {
         PartsArrival arrival = new PartsArrival(target(graph), tasks, parts);
         ValueCodec codec = worker.codec(graph);
-        return arrival.answer(Way.FETCH, () -> worker.transferClient()
-                        .fetchParts(
-                                from.transferHost(),
-                                from.transferPort(),
-                                new PartsRequest(graph, tasks, parts, codec.writesLayouts()),
-                                arrival.intake(),
-                                arrival::keep)
-                        .thenApply(failures -> {
-                            // The last result shows whether the worker could be reached in the end.
-                            note(from.workerId(), failures.get(tasks.length - 1));
-                            if (arrival.bytes() > 0) {
-                                worker.transfers().received(from.workerId(), arrival.bytes());
-                            }
-                            return failures;
-                        }))
+        return arrival.answer(
+                        Way.FETCH,
+                        () -> worker.transferClient()
+                                .fetchParts(
+                                        from.transferHost(),
+                                        from.transferPort(),
+                                        new PartsRequest(graph, tasks, parts, codec.writesLayouts()),
+                                        arrival.intake(),
+                                        arrival::keep)
+                                .thenApply(failures -> {
+                                    // The last result shows whether the worker could be reached in the end.
+                                    note(from.workerId(), failures.get(tasks.length - 1));
+                                    if (arrival.bytes() > 0) {
+                                        worker.transfers().received(from.workerId(), arrival.bytes());
+                                    }
+                                    return failures;
+                                }))
                 .thenApply(reasons -> () -> partsFetched(graph, tasks, parts, reasons.keySet()));
     }
 
@@ -124,13 +130,16 @@ final class InputFetches {
         return arrival.answer(Way.LOAD, () -> {
                     Map<Integer, Throwable> failures = new ConcurrentHashMap<>();
                     CompletableFuture<?>[] reads = new CompletableFuture<?>[tasks.length];
-                    Arrays.setAll(reads, i -> CompletableFuture.supplyAsync(
-                                    () -> worker.readStored(graph, () -> arrival.readStored(i)), worker.reader())
-                            .thenAccept(values -> arrival.keep(values, i))
-                            .exceptionally(error -> {
-                                failures.put(i, error);
-                                return null;
-                            }));
+                    Arrays.setAll(
+                            reads,
+                            i -> CompletableFuture.supplyAsync(
+                                            () -> worker.readStored(graph, () -> arrival.readStored(i)),
+                                            worker.reader())
+                                    .thenAccept(values -> arrival.keep(values, i))
+                                    .exceptionally(error -> {
+                                        failures.put(i, error);
+                                        return null;
+                                    }));
                     return CompletableFuture.allOf(reads).thenApply(done -> failures);
                 })
                 .thenApply(reasons -> () -> partsFetched(graph, tasks, parts, reasons.keySet()));

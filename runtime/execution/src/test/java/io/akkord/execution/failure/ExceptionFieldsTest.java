@@ -112,13 +112,16 @@ class ExceptionFieldsTest {
     @Test
     void exceptionsOfTheJdkKeepWhatTheirAccessorsGive() {
         assertThat(there(new DriverException("orders")))
-                .isInstanceOfSatisfying(DriverException.class, back -> assertThat(
-                                List.of(back.getMessage(), back.getSQLState(), back.getErrorCode(), back.table))
-                        .containsExactly("duplicate key", "23505", 7, "orders"));
+                .isInstanceOfSatisfying(
+                        DriverException.class,
+                        back -> assertThat(
+                                        List.of(back.getMessage(), back.getSQLState(), back.getErrorCode(), back.table))
+                                .containsExactly("duplicate key", "23505", 7, "orders"));
         assertThat(there(new NoSuchFileException("a", "b", "gone")))
-                .isInstanceOfSatisfying(NoSuchFileException.class, back -> assertThat(
-                                List.of(back.getFile(), back.getOtherFile(), back.getReason()))
-                        .containsExactly("a", "b", "gone"));
+                .isInstanceOfSatisfying(
+                        NoSuchFileException.class,
+                        back -> assertThat(List.of(back.getFile(), back.getOtherFile(), back.getReason()))
+                                .containsExactly("a", "b", "gone"));
         assertThat(there(new DateTimeParseException("bad", "2025-13", 5, new ArithmeticException())))
                 .hasFieldOrPropertyWithValue("errorIndex", 5)
                 .hasCauseInstanceOf(ArithmeticException.class);

@@ -46,8 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(120)
 class DeployedEditsTest {
 
-    private static final String KIT =
-            """
+    private static final String KIT = """
             import io.akkord.api.*; import java.time.*; import java.util.*;
             public class Kit {
               public static List<String> ledger; public static int bodies;

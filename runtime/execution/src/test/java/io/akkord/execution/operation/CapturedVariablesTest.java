@@ -21,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CapturedVariablesTest {
     /** What Kotlin's compiler makes of lambdas that capture a variable. */
-    private static final String SOURCE =
-            """
+    private static final String SOURCE = """
             package kotlin.jvm.internal;
             import io.akkord.api.Operation0;
             import java.util.List;

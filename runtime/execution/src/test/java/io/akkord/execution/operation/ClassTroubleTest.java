@@ -20,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Operations on a node that lacks one of the classes that they were compiled with. */
 class ClassTroubleTest {
 
-    private static final String BAKERY =
-            """
+    private static final String BAKERY = """
             package town;
             public class Bakery extends House {
                 public static class Burnt extends RuntimeException {}

@@ -31,8 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Two builds of a class, as before and after a deploy. */
 class FingerprintsTest {
 
-    private static final String SHOP =
-            """
+    private static final String SHOP = """
             import io.akkord.api.*;
             public class Shop {
                 %s

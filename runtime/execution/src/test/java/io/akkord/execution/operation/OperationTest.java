@@ -310,10 +310,11 @@ class OperationTest {
         assertThat(resolver.verify(spec)).isEmpty();
         OperationSpec before = new OperationSpec(
                 spec.kind(), spec.className(), "twice", "(I)I", 6, new byte[0], 0xABC, false, new int[0]);
-        assertThat(resolver.verify(before)).hasValueSatisfying(text -> assertThat(text)
-                .contains("OperationTest.twice")
-                .contains("0000000000000abc")
-                .contains(String.format("%016x", spec.fingerprint())));
+        assertThat(resolver.verify(before))
+                .hasValueSatisfying(text -> assertThat(text)
+                        .contains("OperationTest.twice")
+                        .contains("0000000000000abc")
+                        .contains(String.format("%016x", spec.fingerprint())));
         assertThat(resolver.verify(renamed(spec, "com.acme.Gone", "f")))
                 .hasValueSatisfying(text -> assertThat(text).contains("com.acme.Gone"));
         assertThat(resolver.verify(OperationSpec.GATHERING)).isEmpty();

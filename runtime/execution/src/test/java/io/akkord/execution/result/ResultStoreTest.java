@@ -329,10 +329,14 @@ class ResultStoreTest {
                 case 0 -> put(task, large(task));
                 case 1 -> store.release(GRAPH, task);
                 case 2 -> store.putEncoded(GRAPH, task, codec.encode(large(task)));
-                case 3 -> store.encoded(GRAPH, task).ifPresent(value -> assertThat((long[]) codec.decode(bytes(value)))
-                        .isEqualTo(large(task)));
-                default -> store.get(GRAPH, task, random.nextBoolean())
-                        .ifPresent(found -> assertThat((long[]) found.value()).isEqualTo(large(task)));
+                case 3 ->
+                    store.encoded(GRAPH, task)
+                            .ifPresent(value -> assertThat((long[]) codec.decode(bytes(value)))
+                                    .isEqualTo(large(task)));
+                default ->
+                    store.get(GRAPH, task, random.nextBoolean())
+                            .ifPresent(
+                                    found -> assertThat((long[]) found.value()).isEqualTo(large(task)));
             }
         }
     }

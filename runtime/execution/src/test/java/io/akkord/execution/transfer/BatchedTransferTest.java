@@ -59,12 +59,14 @@ class BatchedTransferTest {
             return switch (task) {
                 case MISSING -> Optional.empty();
                 case FAILING -> throw new IllegalStateException("the disk is gone");
-                case BREAKING -> Optional.of(List.of(new EncodedValue(9, out -> {
-                    throw new IOException("damaged");
-                })));
-                default -> Optional.of(Arrays.stream(parts)
-                        .mapToObj(part -> EncodedValue.of((task + "/" + part).getBytes()))
-                        .toList());
+                case BREAKING ->
+                    Optional.of(List.of(new EncodedValue(9, out -> {
+                        throw new IOException("damaged");
+                    })));
+                default ->
+                    Optional.of(Arrays.stream(parts)
+                            .mapToObj(part -> EncodedValue.of((task + "/" + part).getBytes()))
+                            .toList());
             };
         }
     }

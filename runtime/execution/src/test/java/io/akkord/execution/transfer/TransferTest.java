@@ -141,8 +141,9 @@ class TransferTest {
         for (byte[] bytes : List.of(good, new byte[] {127, 1, 2, 3})) {
             int port = garbage(response(Wire.FOUND, bytes, 12345));
             assertThatThrownBy(() -> fetch(port, 1, Intake.value(codec)))
-                    .isInstanceOfSatisfying(TransferException.class, e -> assertThat(e.reason())
-                            .isEqualTo(TransferException.Reason.DAMAGED));
+                    .isInstanceOfSatisfying(
+                            TransferException.class,
+                            e -> assertThat(e.reason()).isEqualTo(TransferException.Reason.DAMAGED));
         }
     }
 

@@ -38,8 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Values that one version of a program has written are read by the next. [[a|b]] is a in the first version and b in the second. */
 class ChangedClassesTest {
-    private static final String SOURCE =
-            """
+    private static final String SOURCE = """
             import com.fasterxml.jackson.annotation.*;
             import java.util.*;
             public class Values {

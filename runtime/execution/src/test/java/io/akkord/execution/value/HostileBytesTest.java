@@ -100,10 +100,7 @@ class HostileBytesTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             an unknown order                   | 76 61             | no order with the number 97
             a sorted set of two classes        | 23 02 06 02 0a 00 | TreeSet cannot hold or compare java.lang.String
             a sorted map with a null key       | 26 01 00 00       | TreeMap cannot hold or compare an entry of null

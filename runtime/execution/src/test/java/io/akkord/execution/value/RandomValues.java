@@ -125,8 +125,10 @@ final class RandomValues {
             case 5 -> fill(new LinkedHashMap<>(), depth);
             case 6 -> new TreeMap<>(Map.of("a", next(depth), text(), 1));
             case 7 -> Optional.of(next(depth));
-            case 8 -> new Holder<>(
-                    next(depth), List.of(next(depth), next(depth)), new Point(1, 2, text()), new double[] {1.5, -0.0});
+            case 8 ->
+                new Holder<>(
+                        next(depth), List.of(next(depth), next(depth)), new Point(1, 2, text()), new double[] {1.5, -0.0
+                        });
             case 9 -> new Object[] {next(depth), null, next(depth)};
             default -> new long[][] {{random.nextLong()}, {}, {1, 2}};
         };

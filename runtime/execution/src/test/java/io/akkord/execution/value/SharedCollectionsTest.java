@@ -107,14 +107,16 @@ class SharedCollectionsTest {
                     case 0 -> assertThat(shared.add(element)).isEqualTo(expected.add(element));
                     case 1 -> assertThat(shared.remove(element)).isEqualTo(expected.remove(element));
                     case 2 -> assertThat(shared.contains(element)).isEqualTo(expected.contains(element));
-                    case 3 -> assertThat(shared.retainAll(List.of(1, 2, 3, 4, element)))
-                            .isEqualTo(expected.retainAll(List.of(1, 2, 3, 4, element)));
-                    case 4 -> assertThat(shared.stream()
-                                    .mapToInt(each -> (Integer) each)
-                                    .sum())
-                            .isEqualTo(expected.stream()
-                                    .mapToInt(each -> (Integer) each)
-                                    .sum());
+                    case 3 ->
+                        assertThat(shared.retainAll(List.of(1, 2, 3, 4, element)))
+                                .isEqualTo(expected.retainAll(List.of(1, 2, 3, 4, element)));
+                    case 4 ->
+                        assertThat(shared.stream()
+                                        .mapToInt(each -> (Integer) each)
+                                        .sum())
+                                .isEqualTo(expected.stream()
+                                        .mapToInt(each -> (Integer) each)
+                                        .sum());
                     default -> assertThat(shared.toArray()).containsExactlyInAnyOrder(expected.toArray());
                 }
             }

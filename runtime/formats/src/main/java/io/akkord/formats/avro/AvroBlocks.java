@@ -114,8 +114,8 @@ final class AvroBlocks implements Closeable {
             case "zstandard" -> drain(Compression.ZSTD.decompress(bytes, "the block"));
             case "bzip2" -> drain(Compression.BZIP2.decompress(bytes, "the block"));
             case "xz" -> drain(Compression.XZ.decompress(bytes, "the block"));
-            default -> throw new IOException(
-                    "the codec " + codec + " is unknown; write it with deflate, snappy or zstandard");
+            default ->
+                throw new IOException("the codec " + codec + " is unknown; write it with deflate, snappy or zstandard");
         };
     }
 

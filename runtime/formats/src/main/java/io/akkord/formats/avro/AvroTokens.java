@@ -85,18 +85,15 @@ final class AvroTokens {
     private void whole(Schema schema, long value) throws IOException {
         String logical =
                 schema.getLogicalType() == null ? "" : schema.getLogicalType().getName();
-        Object time =
-                switch (logical) {
-                    case "date" -> LocalDate.ofEpochDay(value);
-                    case "time-millis", "time-micros" -> LocalTime.ofNanoOfDay(
-                            span(logical, value).toNanos());
-                    case "timestamp-millis", "timestamp-micros", "timestamp-nanos" -> Instant.EPOCH.plus(
-                            span(logical, value));
-                    case "local-timestamp-millis", "local-timestamp-micros", "local-timestamp-nanos" -> LocalDate.EPOCH
-                            .atStartOfDay()
-                            .plus(span(logical, value));
-                    default -> null;
-                };
+        Object time = switch (logical) {
+            case "date" -> LocalDate.ofEpochDay(value);
+            case "time-millis", "time-micros" ->
+                LocalTime.ofNanoOfDay(span(logical, value).toNanos());
+            case "timestamp-millis", "timestamp-micros", "timestamp-nanos" -> Instant.EPOCH.plus(span(logical, value));
+            case "local-timestamp-millis", "local-timestamp-micros", "local-timestamp-nanos" ->
+                LocalDate.EPOCH.atStartOfDay().plus(span(logical, value));
+            default -> null;
+        };
         if (time == null) {
             out.writeNumber(value);
         } else {

@@ -122,9 +122,8 @@ final class FlatRecordReader {
     private static @Nullable Object value(Class<?> type, PlainJson in) {
         Token token = in.next();
         return switch (token) {
-            case STRING -> type == String.class
-                    ? in.text()
-                    : type == Instant.class ? JavaTimes.instant(in.text()) : null;
+            case STRING ->
+                type == String.class ? in.text() : type == Instant.class ? JavaTimes.instant(in.text()) : null;
             case WHOLE -> whole(type, in.whole());
             case FRACTION -> type == Double.class ? Double.valueOf(in.text()) : null;
             case TRUE, FALSE -> type == Boolean.class ? token == Token.TRUE : null;

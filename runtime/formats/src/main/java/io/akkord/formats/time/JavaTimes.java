@@ -38,9 +38,11 @@ public final class JavaTimes {
     }
 
     public static LocalDateTime dateTime(String text) {
-        return parse(text, LocalDateTime::parse, TimeParser.Kind.TIMESTAMP, micros -> LocalDate.EPOCH
-                .atStartOfDay()
-                .plus(micros, ChronoUnit.MICROS));
+        return parse(
+                text,
+                LocalDateTime::parse,
+                TimeParser.Kind.TIMESTAMP,
+                micros -> LocalDate.EPOCH.atStartOfDay().plus(micros, ChronoUnit.MICROS));
     }
 
     private static <T> T parse(String text, Function<String, T> iso, TimeParser.Kind kind, LongFunction<T> ofMicros) {

@@ -25,11 +25,7 @@ class DamagedAvroTest {
     private Path folder;
 
     @ParameterizedTest(name = "{4}")
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'type':'enum','name':'e','symbols':['x']} | null   | 1             | 0e         | a value has the index 7
             ['null','int']                             | null   | 1             | 8080808020 | a value has the index 4294967296
             'int'                                      | null   | 1             | 8080808020 | an int has the value 4294967296

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class FlatRecordReaderTest {
     record Sale(String shop, Instant time, long cents, Integer count, double weight, boolean isPaid) {}
 
-    record Swapped(@JsonProperty("b") long a, @JsonProperty("a") long b) {}
+    record Swapped(
+            @JsonProperty("b") long a, @JsonProperty("a") long b) {}
 
     record Positive(long value) {
         Positive {
@@ -70,9 +71,8 @@ class FlatRecordReaderTest {
         return switch (random.nextInt(6)) {
             case 0 -> text.substring(0, at);
             case 1 -> text.substring(0, at) + text.substring(at + 1);
-            case 2, 3 -> text.substring(0, at + 1)
-                    + NOISE.charAt(random.nextInt(NOISE.length()))
-                    + text.substring(at + 1);
+            case 2, 3 ->
+                text.substring(0, at + 1) + NOISE.charAt(random.nextInt(NOISE.length())) + text.substring(at + 1);
             default -> text;
         };
     }

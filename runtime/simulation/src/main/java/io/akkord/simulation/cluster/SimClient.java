@@ -176,8 +176,10 @@ public final class SimClient {
             return;
         }
         world.requests()
-                .ask(client -> new GraphCommand.CancelGraph("not needed any more", client), reply -> world.requests()
-                        .checkAcknowledged(reply, "the cancellation", state -> !state.isSubmitted()));
+                .ask(
+                        client -> new GraphCommand.CancelGraph("not needed any more", client),
+                        reply -> world.requests()
+                                .checkAcknowledged(reply, "the cancellation", state -> !state.isSubmitted()));
         world.time().after(PATIENCE, this::cancel);
     }
 }

@@ -59,8 +59,9 @@ public final class SimCluster {
         this.options = options;
         this.network = new Network(time, dice.split(), plan, options.fate());
         this.transfers = new FairNetwork(time, plan.cluster().bytesPerSecond());
-        this.graphs = new NamedGraphs(options.seams().retention(NamedGraphs.RETENTION), name -> catalogue()
-                .ifPresent(catalogue -> catalogue.otherGraphRan(name)));
+        this.graphs = new NamedGraphs(
+                options.seams().retention(NamedGraphs.RETENTION),
+                name -> catalogue().ifPresent(catalogue -> catalogue.otherGraphRan(name)));
     }
 
     /** Adds a graph that has yet to be submitted, and whose supervisor runs on the coordinator with the number {@code home}. */

@@ -30,8 +30,9 @@ public final class SimFaults {
         again(FaultKind.LEAVE, this::leave);
         again(FaultKind.RESULT_LOSS, () -> anyWorker(this::loseResult));
         again(FaultKind.CHECKPOINT_DAMAGE, () -> world.checkpoints().damageOne(dice));
-        again(FaultKind.STORE_OUTAGE, () -> world.checkpoints()
-                .refuseWritesUntil(world.time().now() + 2 * SimRandom.SECOND));
+        again(
+                FaultKind.STORE_OUTAGE,
+                () -> world.checkpoints().refuseWritesUntil(world.time().now() + 2 * SimRandom.SECOND));
         again(FaultKind.STANDSTILL, this::freezeCoordinator);
         again(FaultKind.PARTING, this::part);
         again(FaultKind.NEIGHBOUR, () -> anyWorker(this::occupy));
@@ -46,9 +47,11 @@ public final class SimFaults {
         Runnable crash = dice.<Runnable>oneOf(
                 troubles.has(FaultKind.SUPERVISOR_CRASH) ? world::killSupervisor : nothing,
                 troubles.has(FaultKind.WORKER_CRASH) ? () -> anyWorker(this::crash) : nothing);
-        world.time().after(dice.nanos(dice.oneOf(1, 10) * SimRandom.MILLI), () -> dice.oneOf(
-                        question, nothing, world.isCalm() ? nothing : crash)
-                .run());
+        world.time()
+                .after(
+                        dice.nanos(dice.oneOf(1, 10) * SimRandom.MILLI),
+                        () -> dice.oneOf(question, nothing, world.isCalm() ? nothing : crash)
+                                .run());
     }
 
     private void again(FaultKind kind, Runnable fault) {
@@ -149,9 +152,10 @@ public final class SimFaults {
             SimTrace.log(world, () -> one.id() + " and " + other.id() + " lose each other");
             world.cluster().partings().part(one.id(), other.id());
             if (dice.chance(0.7)) {
-                world.time().after(dice.nanos(dice.oneOf(2, 20) * SimRandom.SECOND), () -> world.cluster()
-                        .partings()
-                        .join(one.id(), other.id()));
+                world.time()
+                        .after(
+                                dice.nanos(dice.oneOf(2, 20) * SimRandom.SECOND),
+                                () -> world.cluster().partings().join(one.id(), other.id()));
             }
         }
     }

@@ -148,9 +148,10 @@ public final class SimOutside {
         ClientReply reply = schedule.answer(other, command)
                 .orElseGet(() -> new ClientReply.ResultInline(encode(SHARED_RESULTS + publications++)));
         if (!world.network().losesTransfer()) {
-            world.time().after(dice.nanos(PATIENCE), () -> ((GraphCommand.OfClient) command)
-                    .replyTo()
-                    .tell(reply));
+            world.time()
+                    .after(
+                            dice.nanos(PATIENCE),
+                            () -> ((GraphCommand.OfClient) command).replyTo().tell(reply));
         }
     }
 

@@ -32,8 +32,10 @@ final class SimPauses {
 
     void retryScheduled() {
         if (isOnCall) {
-            world.time().after(dice.nanos(SimRandom.MILLI), () -> world.requests()
-                    .ask(client -> new GraphCommand.RetryNow(BY, client)));
+            world.time()
+                    .after(
+                            dice.nanos(SimRandom.MILLI),
+                            () -> world.requests().ask(client -> new GraphCommand.RetryNow(BY, client)));
         }
     }
 

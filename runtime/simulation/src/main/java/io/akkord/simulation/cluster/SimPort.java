@@ -112,8 +112,10 @@ public final class SimPort implements WorkerPort {
     @Override
     public void toPeer(String workerId, ToPeer message) {
         if (message instanceof ToPeer.Push push) {
-            Arrays.stream(push.tasks()).filter(task -> task >= 0).forEach(task -> cluster.transfers()
-                    .countMessage(cluster.world(push.graph()).tasks().bytes(task)));
+            Arrays.stream(push.tasks())
+                    .filter(task -> task >= 0)
+                    .forEach(task -> cluster.transfers()
+                            .countMessage(cluster.world(push.graph()).tasks().bytes(task)));
         }
         worker.peers().send(workerId, message);
     }

@@ -91,7 +91,11 @@ public final class World {
      * @param traced whether it is kept when and where each task ran
      * @param listener told of every step, if there is one
      */
-    public record Options(Seams seams, Network.Fate fate, boolean traced, @Nullable Consumer<String> listener) {
+    public record Options(
+            Seams seams,
+            Network.Fate fate,
+            boolean traced,
+            @Nullable Consumer<String> listener) {
 
         public static final Options ORDINARY = new Options(new Seams(), Network.Fate.ORDINARY, false, null);
 

@@ -58,8 +58,9 @@ public final class QualitySummary {
     /** One line for each setting and policy, in the order of the results. */
     public List<PolicyLine> policies() {
         List<PolicyLine> lines = new ArrayList<>();
-        grouped(results, QualitySummary::setting).forEach((setting, of) -> grouped(of, QualityResult::policy)
-                .forEach((policy, runs) -> lines.add(line(setting, policy, runs))));
+        grouped(results, QualitySummary::setting)
+                .forEach((setting, of) -> grouped(of, QualityResult::policy)
+                        .forEach((policy, runs) -> lines.add(line(setting, policy, runs))));
         return lines;
     }
 

@@ -47,18 +47,20 @@ public enum FaultSet {
             case STANDSTILL -> atLeast(OFTEN, FaultKind.STANDSTILL, drawn);
             case SUSPEND -> atLeast(NOW_AND_THEN, FaultKind.FREEZE, drawn);
             case PARTING -> atLeast(OFTEN, FaultKind.PARTING, drawn);
-            case WORKERS -> drawn.only(
-                    FaultKind.WORKER_CRASH,
-                    FaultKind.FREEZE,
-                    FaultKind.CUT_OFF,
-                    FaultKind.SYSTEM_RESTART,
-                    FaultKind.LEAVE,
-                    FaultKind.PARTING);
-            case SUPERVISORS -> new FaultRates(
-                    drawn.only(FaultKind.SUPERVISOR_CRASH, FaultKind.COORDINATOR_CRASH)
-                            .means(),
-                    drawn.crashAtCommit(),
-                    false);
+            case WORKERS ->
+                drawn.only(
+                        FaultKind.WORKER_CRASH,
+                        FaultKind.FREEZE,
+                        FaultKind.CUT_OFF,
+                        FaultKind.SYSTEM_RESTART,
+                        FaultKind.LEAVE,
+                        FaultKind.PARTING);
+            case SUPERVISORS ->
+                new FaultRates(
+                        drawn.only(FaultKind.SUPERVISOR_CRASH, FaultKind.COORDINATOR_CRASH)
+                                .means(),
+                        drawn.crashAtCommit(),
+                        false);
         };
     }
 

@@ -147,8 +147,10 @@ final class Parts {
                 yield around(place.below("/a"), task -> Steps.flatMap(task, path));
             }
             case PASS -> around(place.below("/a"), task -> Steps.call(Verb.PASS.at(path), task));
-            case EFFECT -> around(place.below("/a"), task -> Steps.call(Verb.CHARGE.at(path), task)
-                    .effect());
+            case EFFECT ->
+                around(
+                        place.below("/a"),
+                        task -> Steps.call(Verb.CHARGE.at(path), task).effect());
             case METHOD -> constant(methods.apply(place));
         };
     }

@@ -183,19 +183,15 @@ final class Programs {
     }
 
     private Step step(Pattern pattern, String path) {
-        Statement.Form form =
-                switch (pattern) {
-                    case DRAWN_CHARGE -> Statement.Form.DRAWN;
-                    case OUTAGE -> Statement.Form.UNCAUGHT;
-                    case CHILD -> Statement.Form.SUBMIT;
-                    case SIGNAL_TO_OTHER -> Statement.Form.SIGNAL;
-                    case LIMITED_CHARGE,
-                            LIMITED_SIGNAL,
-                            PURE_HANDLER,
-                            EFFECT_HANDLER,
-                            SIGNAL_BESIDE_SILENCE -> Statement.Form.LIMITED;
-                    default -> Statement.Form.CAUGHT;
-                };
+        Statement.Form form = switch (pattern) {
+            case DRAWN_CHARGE -> Statement.Form.DRAWN;
+            case OUTAGE -> Statement.Form.UNCAUGHT;
+            case CHILD -> Statement.Form.SUBMIT;
+            case SIGNAL_TO_OTHER -> Statement.Form.SIGNAL;
+            case LIMITED_CHARGE, LIMITED_SIGNAL, PURE_HANDLER, EFFECT_HANDLER, SIGNAL_BESIDE_SILENCE ->
+                Statement.Form.LIMITED;
+            default -> Statement.Form.CAUGHT;
+        };
         return step(form, path, tasks(pattern, path));
     }
 
@@ -212,10 +208,10 @@ final class Programs {
             case SIGNAL_OR_TIMEOUT -> Parts.constant(signalOrTimeout());
             case SHARED_RESULT -> Parts.constant(Parts.sharedResult(path));
             case SIGNAL_BESIDE_FAILURE -> variant -> Steps.both(signal, decline.apply(variant));
-            case PURE_HANDLER -> variant ->
-                    Steps.call(Verb.HANDLE.at(path), signal).withPriority(variant.priority());
-            case EFFECT_HANDLER -> Parts.constant(
-                    Steps.call(Verb.HANDLE.at(path), signal).effect());
+            case PURE_HANDLER ->
+                variant -> Steps.call(Verb.HANDLE.at(path), signal).withPriority(variant.priority());
+            case EFFECT_HANDLER ->
+                Parts.constant(Steps.call(Verb.HANDLE.at(path), signal).effect());
             case SIGNAL_BESIDE_SILENCE -> Parts.constant(Steps.both(signal, Parts.silence()));
         };
     }

@@ -73,8 +73,8 @@ final class DaskGraph {
                     }
                     case "seconds" -> entry.seconds = in.amount("seconds");
                     case "bytes" -> entry.bytes = in.amount("bytes");
-                    default -> throw in.error(
-                            "\"" + field + "\" is no field of a task; there are task, seconds and bytes");
+                    default ->
+                        throw in.error("\"" + field + "\" is no field of a task; there are task, seconds and bytes");
                 }
             });
             if (!found[0]) {

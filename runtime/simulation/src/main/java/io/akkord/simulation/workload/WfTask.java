@@ -59,8 +59,8 @@ final class WfTask {
             case "name" -> name = in.textOrNone("the name of a task");
             case "id" -> id = in.textOrNone("the id of a task");
             case "category" -> category = in.textOrNone("the category of a task");
-            case "runtimeInSeconds", "runtime" -> seconds =
-                    Math.max(seconds, in.amount("the run time of task \"" + key() + "\""));
+            case "runtimeInSeconds", "runtime" ->
+                seconds = Math.max(seconds, in.amount("the run time of task \"" + key() + "\""));
             case "parents" -> {
                 tellsParents = in.token() != JsonToken.VALUE_NULL;
                 parents = in.texts("parents");
@@ -94,8 +94,8 @@ final class WfTask {
         switch (file.link().strip().toLowerCase(Locale.ROOT)) {
             case "input" -> inputFiles.add(id);
             case "output" -> addOutput(id, file);
-            default -> throw in.error(
-                    "the link of file \"" + id + "\" is \"" + file.link() + "\"; give input or output");
+            default ->
+                throw in.error("the link of file \"" + id + "\" is \"" + file.link() + "\"; give input or output");
         }
         sizes.add(id, file);
     }

@@ -11,8 +11,10 @@ class LeaseRunTest {
     @Test
     void oneClusterServesAndHealthyCoordinatorsStayWhateverFails() {
         Soak soak = Soak.leases();
-        LongStream.range(0, 100).mapToObj(soak::run).forEach(run -> assertThat(run.violation())
-                .as("%s %s", soak.commandFor(run.seed()), run.details())
-                .isEmpty());
+        LongStream.range(0, 100)
+                .mapToObj(soak::run)
+                .forEach(run -> assertThat(run.violation())
+                        .as("%s %s", soak.commandFor(run.seed()), run.details())
+                        .isEmpty());
     }
 }

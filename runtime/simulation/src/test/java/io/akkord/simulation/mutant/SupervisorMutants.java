@@ -57,11 +57,13 @@ final class SupervisorMutants {
         @Override
         public Optional<Decision> prunes(Supervisor supervisor) {
             GraphScheduler graph = supervisor.scheduler();
-            return supervisor.prune().or(() -> graph.passivation()
-                    .wakeMillis()
-                    .map(millis -> new Decision(
-                            List.of(new GraphEvent.GraphPruned(graph.lastEvent() + 1, graph.epoch(), millis)),
-                            List.of())));
+            return supervisor
+                    .prune()
+                    .or(() -> graph.passivation()
+                            .wakeMillis()
+                            .map(millis -> new Decision(
+                                    List.of(new GraphEvent.GraphPruned(graph.lastEvent() + 1, graph.epoch(), millis)),
+                                    List.of())));
         }
     }
 }

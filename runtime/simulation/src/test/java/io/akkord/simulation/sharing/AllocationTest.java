@@ -298,12 +298,13 @@ class AllocationTest {
                 .run();
 
         assertThat(slots(report, "ada", 5, 15)).isBetween(58.0, 70.0);
-        assertThat(report.graphs().subList(0, 8)).allSatisfy(graph -> assertThat(graph.starts().stream()
-                        .filter(start ->
-                                start.at().toSeconds() >= 8 && start.at().toSeconds() < 15)
-                        .map(SharingReport.Start::worker)
-                        .distinct())
-                .hasSizeLessThan(24));
+        assertThat(report.graphs().subList(0, 8))
+                .allSatisfy(graph -> assertThat(graph.starts().stream()
+                                .filter(start -> start.at().toSeconds() >= 8
+                                        && start.at().toSeconds() < 15)
+                                .map(SharingReport.Start::worker)
+                                .distinct())
+                        .hasSizeLessThan(24));
         assertThat(last(report).waited()).isLessThan(SECOND);
     }
 

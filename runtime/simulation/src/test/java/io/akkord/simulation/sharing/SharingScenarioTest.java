@@ -142,7 +142,8 @@ class SharingScenarioTest {
                 .containsOnly(GraphStatus.State.COMPLETED);
         assertThatThrownBy(() -> scenario.run(
                         World.Options.ORDINARY.withSeams(mutant.seams().get())))
-                .isInstanceOfSatisfying(Violation.class, violation -> assertThat(violation.invariant())
-                        .isEqualTo(invariant));
+                .isInstanceOfSatisfying(
+                        Violation.class,
+                        violation -> assertThat(violation.invariant()).isEqualTo(invariant));
     }
 }

@@ -18,8 +18,7 @@ public final class Jars {
 
     private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
 
-    private static final String POM =
-            """
+    private static final String POM = """
         <project>
           <modelVersion>4.0.0</modelVersion>
           <groupId>io.akkord</groupId><artifactId>fetched</artifactId><version>1</version>

@@ -180,11 +180,12 @@ public final class MockS3 implements AutoCloseable {
             case "LIST" -> list(request, query);
             case "GET", "HEAD" -> read(request, exchange);
             case "COPY" -> copy(header(exchange, "x-amz-copy-source"), request.key());
-            case "PUT" -> write(
-                    request.key(),
-                    body,
-                    ignoresConditions || header(exchange, "If-None-Match").isEmpty(),
-                    header(exchange, "If-Match"));
+            case "PUT" ->
+                write(
+                        request.key(),
+                        body,
+                        ignoresConditions || header(exchange, "If-None-Match").isEmpty(),
+                        header(exchange, "If-Match"));
             case "DELETE" -> {
                 objects.remove(request.key());
                 yield new Answer(204, new byte[0]);

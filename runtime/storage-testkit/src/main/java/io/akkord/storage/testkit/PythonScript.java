@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 /** Runs a script of {@code src/test/python}, so that other people's libraries write or read a test's files. */
 public final class PythonScript {
     private static final int LACKS_A_LIBRARY = 77;
-    private static final String RUNNER =
-            """
+    private static final String RUNNER = """
             import os, runpy, sys
             sys.argv = sys.argv[1:]
             try:
@@ -22,8 +21,7 @@ public final class PythonScript {
             # Arrow's threads may abort an interpreter that shuts down normally.
             sys.stdout.flush()
             os._exit(0)
-            """
-                    .formatted(LACKS_A_LIBRARY);
+            """.formatted(LACKS_A_LIBRARY);
 
     private final String variable;
     private final Function<String, List<String>> skip;
@@ -58,10 +56,11 @@ public final class PythonScript {
         List<String> lines = process.inputReader(StandardCharsets.UTF_8).lines().toList();
         return switch (process.waitFor()) {
             case 0 -> lines;
-            case LACKS_A_LIBRARY -> skip.apply(
-                    String.join(" ", lines) + "; set " + variable + " to a Python that has it");
-            default -> throw new AssertionError(
-                    script + " has ended with the exit code " + process.exitValue() + ": " + lines);
+            case LACKS_A_LIBRARY ->
+                skip.apply(String.join(" ", lines) + "; set " + variable + " to a Python that has it");
+            default ->
+                throw new AssertionError(
+                        script + " has ended with the exit code " + process.exitValue() + ": " + lines);
         };
     }
 }

@@ -28,9 +28,7 @@ public final class S3Server extends Server {
                         "s3proxy.credential=" + secret,
                         "jclouds.provider=filesystem",
                         "jclouds.filesystem.basedir=" + buckets));
-        Files.writeString(
-                directory.resolve("logback.xml"),
-                """
+        Files.writeString(directory.resolve("logback.xml"), """
                 <configuration>
                   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
                     <encoder><pattern>%level %logger: %message%n</pattern></encoder>

@@ -76,8 +76,9 @@ record AwsProviders(AwsRole role, String region) {
         return switch (role.profiles().get(index).get("credential_source").orElse("")) {
             case "EcsContainer" -> container();
             case "Ec2InstanceMetadata" -> machine();
-            default -> throw new IllegalArgumentException(
-                    "set source_profile, or set credential_source to EcsContainer or Ec2InstanceMetadata");
+            default ->
+                throw new IllegalArgumentException(
+                        "set source_profile, or set credential_source to EcsContainer or Ec2InstanceMetadata");
         };
     }
 

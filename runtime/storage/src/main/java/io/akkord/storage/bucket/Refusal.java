@@ -67,18 +67,20 @@ record Refusal(Service service, Location location, String right) {
         return switch (code) {
             case NotFound, RangeNotSatisfied -> new NoSuchFileException(location.toString(), null, "no such file");
             case ConditionNotMatch, AlreadyExists -> new FileAlreadyExistsException(location.toString());
-            case PermissionDenied -> new AccessDeniedException(
-                    location.toString(),
-                    null,
-                    bucket + " denies " + right + " to a request with " + service.identity() + ": " + why
-                            + (why.contains("SignatureDoesNotMatch") ? "; check the secret key" : ""));
-            default -> new FileSystemException(
-                    location.toString(),
-                    null,
-                    right + " failed in " + bucket + ": " + why
-                            + (why.matches("(?s)HTTP (301.*|400|400.*([Rr]egion|Location|HeaderMalformed).*)")
-                                    ? "; is the region right?"
-                                    : ""));
+            case PermissionDenied ->
+                new AccessDeniedException(
+                        location.toString(),
+                        null,
+                        bucket + " denies " + right + " to a request with " + service.identity() + ": " + why
+                                + (why.contains("SignatureDoesNotMatch") ? "; check the secret key" : ""));
+            default ->
+                new FileSystemException(
+                        location.toString(),
+                        null,
+                        right + " failed in " + bucket + ": " + why
+                                + (why.matches("(?s)HTTP (301.*|400|400.*([Rr]egion|Location|HeaderMalformed).*)")
+                                        ? "; is the region right?"
+                                        : ""));
         };
     }
 

@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param keys gives the options that expire, if there are any
  */
 public record Service(
-        String kind, Map<String, String> options, String identity, Rights rights, @Nullable TemporaryKeys keys) {
+        String kind,
+        Map<String, String> options,
+        String identity,
+        Rights rights,
+        @Nullable TemporaryKeys keys) {
     private static final Pattern SECRET = Pattern.compile("key|token");
 
     /** What the owner of a bucket grants, by the names that its provider has for it. */

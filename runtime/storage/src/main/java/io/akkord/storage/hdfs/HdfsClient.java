@@ -59,12 +59,13 @@ public interface HdfsClient {
         return switch (exception) {
             case "FileNotFoundException" -> new NoSuchFileException(file, null, "no such file");
             case "FileAlreadyExistsException" -> new FileAlreadyExistsException(file, null, why);
-            case "AccessControlException", "SecurityException", "AuthorizationException" -> new AccessDeniedException(
-                    file, null, server + " rejects the request: " + why);
-            default -> exception.matches("(Parent|Path|Invalid|Illegal|Unsupported|Unknown).*|.*Quota.*")
-                            || why.contains("must both be directories")
-                    ? new FileSystemException(file, null, server + " rejects the request: " + why)
-                    : new Unavailable(server, why);
+            case "AccessControlException", "SecurityException", "AuthorizationException" ->
+                new AccessDeniedException(file, null, server + " rejects the request: " + why);
+            default ->
+                exception.matches("(Parent|Path|Invalid|Illegal|Unsupported|Unknown).*|.*Quota.*")
+                                || why.contains("must both be directories")
+                        ? new FileSystemException(file, null, server + " rejects the request: " + why)
+                        : new Unavailable(server, why);
         };
     }
 }

@@ -25,9 +25,11 @@ public final class PartitionSpelling {
     public static UnaryOperator<String> distinguishing(List<String> paths) {
         Map<String, Set<String>> spellings = new HashMap<>();
         for (String path : paths) {
-            VALUE.matcher(path).results().forEach(value -> spellings
-                    .computeIfAbsent(value.group().toLowerCase(Locale.ROOT), first -> new HashSet<>())
-                    .add(value.group()));
+            VALUE.matcher(path)
+                    .results()
+                    .forEach(value -> spellings
+                            .computeIfAbsent(value.group().toLowerCase(Locale.ROOT), first -> new HashSet<>())
+                            .add(value.group()));
         }
         return path -> VALUE.matcher(path).replaceAll(value -> {
             Set<String> alike = spellings.getOrDefault(value.group().toLowerCase(Locale.ROOT), Set.of());

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param server identifies the server among those that have answered this process
  */
-public record Retries(Duration patience, String server, @Nullable OutageWaits waits) {
+public record Retries(
+        Duration patience, String server, @Nullable OutageWaits waits) {
     private static final String PATIENCE = "AKKORD_STORAGE_RETRY_SECONDS";
     private static final long FIRST_PAUSE_MILLIS = 50;
     private static final long LONGEST_PAUSE_MILLIS = 3_000;

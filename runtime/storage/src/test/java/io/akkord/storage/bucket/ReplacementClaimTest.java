@@ -50,8 +50,9 @@ class ReplacementClaimTest {
     void s3ChecksTheVersionItselfAndNeedsNoClaim() throws IOException {
         assertThat(store.replace(seen, new byte[] {1})).isTrue();
         assertThat(store.replace(seen, new byte[] {2})).isFalse();
-        assertThat(server.requests()).isNotEmpty().allMatch(request -> request.key()
-                .equals("out/_SUCCESS"));
+        assertThat(server.requests())
+                .isNotEmpty()
+                .allMatch(request -> request.key().equals("out/_SUCCESS"));
         assertTheOnlyFileHolds(1);
     }
 

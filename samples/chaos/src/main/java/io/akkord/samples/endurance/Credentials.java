@@ -42,8 +42,7 @@ final class Credentials {
                   shop { right = submitter, tokens = ["%s"] }
                   analyst { right = submitter, slots = 4 }
                 }
-                """
-                .formatted(nodes, tokenHash);
+                """.formatted(nodes, tokenHash);
     }
 
     /** Returns the settings of the shop's clients. */

@@ -19,8 +19,7 @@ final class Oracle {
     record Evidence(Path sales, Path table, Path ledger, List<String> labels) {}
 
     /** DuckDB replays the table's log by itself, which is possible because the log is kept for longer than a run. */
-    private static final String TABLES =
-            """
+    private static final String TABLES = """
             CREATE TABLE expected AS SELECT *, (sum(cents) OVER (PARTITION BY customer ORDER BY sequence))::BIGINT AS total
                 FROM read_csv(%1$s, header = false,
                     columns = {sequence: 'BIGINT', customer: 'INT', items: 'BIGINT', cents: 'BIGINT'});
@@ -94,9 +93,7 @@ final class Oracle {
         for (int album = 0; album < labels.size(); album++) {
             plain.execute("INSERT INTO albums VALUES (" + album + ",'" + labels.get(album) + "')");
         }
-        expectNo(
-                "models differ from the least-squares line",
-                """
+        expectNo("models differ from the least-squares line", """
                 SELECT due, low, high, slope, intercept FROM models LEFT JOIN expected ON sequence >= low AND sequence < high
                 GROUP BY ALL HAVING count(sequence) <> high - low
                     OR NOT (abs(slope - regr_slope(cents, items)) < 1e-6 AND abs(intercept - regr_intercept(cents, items)) < 1e-6)

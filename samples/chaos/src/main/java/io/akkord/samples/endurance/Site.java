@@ -23,8 +23,7 @@ import java.util.stream.Stream;
 final class Site implements AutoCloseable {
 
     /** Retention and compaction happen every few minutes, and a killed node is never the fault of a task. */
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             akkord.journal { keep-graphs = 300, keep-for = 2 m, keep-named-for = 5 m, keep-events = 200 }
             akkord.coordinator.executing-deaths = 1000
             akkord.allow-code = on

@@ -32,14 +32,13 @@ record Release(int number, Path jar, Class<?> shop) {
     }
 
     private static String edit(String source, int deploy) {
-        String edited =
-                switch ((deploy - 1) % EDITS.size()) {
-                    case 0 -> source.replaceFirst("\"Open [^\"]*\"", "\"Open on " + deploy + " more days\"");
-                    case 1 -> source.replaceFirst("tries\\(\\d+\\)", "tries(" + (3 + deploy) + ")");
-                    default -> source.replace(
-                                    "record Order(String name,", "record Order(String name, String note" + deploy + ",")
-                            .replace("new Order(name,", "new Order(name, \"a note\",");
-                };
+        String edited = switch ((deploy - 1) % EDITS.size()) {
+            case 0 -> source.replaceFirst("\"Open [^\"]*\"", "\"Open on " + deploy + " more days\"");
+            case 1 -> source.replaceFirst("tries\\(\\d+\\)", "tries(" + (3 + deploy) + ")");
+            default ->
+                source.replace("record Order(String name,", "record Order(String name, String note" + deploy + ",")
+                        .replace("new Order(name,", "new Order(name, \"a note\",");
+        };
         if (edited.equals(source)) {
             throw new IllegalStateException("deploy " + deploy + " has changed nothing in the shop's source");
         }

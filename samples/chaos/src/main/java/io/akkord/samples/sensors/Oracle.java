@@ -21,8 +21,7 @@ final class Oracle {
     private static final Pattern KIND = Pattern.compile("\"kind\":\"(\\w+)\"");
     private static final Pattern NOTE = Pattern.compile("#(\\d+)-(\\d+)#");
 
-    private static final String EXPECTED =
-            """
+    private static final String EXPECTED = """
             CREATE VIEW good AS FROM sent WHERE fault NOT IN ('GARBLED', 'FUTURE');
             CREATE VIEW expected AS
                 SELECT 'lake' AS sink, device, sequence, millis, value FROM good

@@ -36,8 +36,7 @@ final class SensorsDrill {
     private static final int PATIENCE_MINUTES = 5;
     private static final int SECONDS_OF_TRAFFIC = 12;
 
-    private static final String TABLES =
-            """
+    private static final String TABLES = """
             CREATE TABLE readings (device int, sequence bigint, millis bigint, value bigint, note text, version int,
                 scaled bigint, PRIMARY KEY (device, sequence));
             CREATE TABLE totals (device int, start bigint, readings bigint, total bigint, PRIMARY KEY (device, start))

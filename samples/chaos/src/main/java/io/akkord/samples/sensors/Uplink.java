@@ -36,8 +36,9 @@ public final class Uplink implements AutoCloseable {
 
     /** Publishes messages in their order, and waits until the broker has acknowledged them. */
     public void publish(List<Mqtt5Publish> messages) {
-        client.toRx().publish(Flowable.fromIterable(messages)).blockingForEach(result -> result.getError()
-                .ifPresent(error -> {
+        client.toRx()
+                .publish(Flowable.fromIterable(messages))
+                .blockingForEach(result -> result.getError().ifPresent(error -> {
                     throw new UncheckedIOException(new IOException("the broker has not taken a message", error));
                 }));
     }

@@ -62,12 +62,11 @@ record Day(long seed, long clicks, long beginMillis, long lengthMillis) implemen
         int odd = random.nextInt(ONE_ODD_IN);
         Kind kind = odd < Kind.values().length && offset >= FIRST_ORDINARY ? Kind.values()[odd] : Kind.ORDINARY;
         Instant time = midnight().plusMillis(DAY.toMillis() * row / rows() + random.nextLong(DISORDER.toMillis()));
-        Duration shift =
-                switch (kind) {
-                    case LATE -> Duration.ofHours(-2);
-                    case OF_A_CLOCK_THAT_JUMPED -> Duration.ofDays(400);
-                    default -> Duration.ZERO;
-                };
+        Duration shift = switch (kind) {
+            case LATE -> Duration.ofHours(-2);
+            case OF_A_CLOCK_THAT_JUMPED -> Duration.ofDays(400);
+            default -> Duration.ZERO;
+        };
         int user = random.nextInt(USERS);
         return new Drawn(kind, user, new Click(Integer.toString(user), time.plus(shift), random.nextInt(1_000)));
     }

@@ -38,9 +38,7 @@ class VerdictsTest {
 
     private List<String> judge(String rows, String runs, Oracle.Answer... answers) throws IOException, SQLException {
         Path table = directory.resolve("table");
-        Files.writeString(
-                Files.createDirectories(table.resolve("_delta_log")).resolve("0.json"),
-                """
+        Files.writeString(Files.createDirectories(table.resolve("_delta_log")).resolve("0.json"), """
                 {"add": {"path": "compacted.parquet"}}
                 {"remove": {"path": "compacted.parquet"}}
                 {"add": {"path": "rows.parquet"}}

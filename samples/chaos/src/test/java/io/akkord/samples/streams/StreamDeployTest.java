@@ -28,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A second version of a program takes over the streams of the first. [[a|b]] is a in the first version and b in the second. */
 @Timeout(300)
 class StreamDeployTest {
-    private static final String SOURCE =
-            """
+    private static final String SOURCE = """
             import io.akkord.bag.value.Pair;
             import io.akkord.stream.*;
             import java.time.Duration;

@@ -61,13 +61,12 @@ record Variant(int orientation, int cropX, int cropY, int shift) {
 
     /** The column, within the part that stays, that comes to this place. */
     private int fromX(int x, int y, int width) {
-        int column =
-                switch (orientation % 4) {
-                    case 0 -> x;
-                    case 1 -> y;
-                    case 2 -> width - 1 - x;
-                    default -> width - 1 - y;
-                };
+        int column = switch (orientation % 4) {
+            case 0 -> x;
+            case 1 -> y;
+            case 2 -> width - 1 - x;
+            default -> width - 1 - y;
+        };
         return orientation < 4 ? column : width - 1 - column;
     }
 
@@ -86,12 +85,11 @@ record Variant(int orientation, int cropX, int cropY, int shift) {
         if (channels == 1) {
             return shift - SHIFTS / 2;
         }
-        int digit =
-                switch (channel) {
-                    case 0 -> shift % 3;
-                    case 1 -> shift / 3 % 3;
-                    default -> shift / 9;
-                };
+        int digit = switch (channel) {
+            case 0 -> shift % 3;
+            case 1 -> shift / 3 % 3;
+            default -> shift / 9;
+        };
         return SHIFT * (digit - 1);
     }
 }

@@ -10,8 +10,7 @@ import java.util.concurrent.CompletableFuture;
 /** The shop before its prices had a currency. In a real program, the next version would replace this class. */
 public final class FirstVersion {
 
-    static final String SETTINGS =
-            """
+    static final String SETTINGS = """
             akka.actor.serialization-bindings {
               "io.akkord.samples.migration.Quotes$Cost" = jackson-json
             }

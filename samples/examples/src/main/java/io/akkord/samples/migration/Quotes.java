@@ -14,8 +14,7 @@ public final class Quotes {
     static final String QUOTE = "quote-7";
 
     /** What a program would have in its {@code application.conf}. */
-    static final String SETTINGS =
-            """
+    static final String SETTINGS = """
             akka.actor.serialization-bindings {
               "io.akkord.samples.migration.Quotes$Cost" = jackson-json
             }

@@ -79,8 +79,9 @@ public final class LargeJoinCommand implements Callable<Integer> {
                 + directory.path());
         try (ProcessCluster cluster = ProcessCluster.start(plan(directory));
                 Session session = cluster.connect()) {
-            Answer answer =
-                    Answer.measure(Load::cpuSeconds, () -> LargeJoin.query(Tables.in(session), files).rows().stream()
+            Answer answer = Answer.measure(
+                    Load::cpuSeconds,
+                    () -> LargeJoin.query(Tables.in(session), files).rows().stream()
                             .map(Row::values)
                             .toList());
             boolean right = PlainDuckDb.agree(LargeJoin.expected(files), answer.rows());

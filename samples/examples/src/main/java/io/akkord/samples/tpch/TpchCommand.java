@@ -165,10 +165,12 @@ public final class TpchCommand implements Callable<Integer> {
             String sql = Tpch.query(only.get(i));
             String graph = "query-" + (i + 1);
             boolean isKilled = cluster.kills() < Math.min(wantedKills, (i + 1) * (wantedKills + 1) / only.size());
-            report.add(Answer.measure(cluster::cpuSeconds, () -> (isKilled
-                            ? cluster.rowsDespiteKill(sql, graph)
-                            : cluster.query(sql).rows())
-                    .stream().map(Row::values).toList()));
+            report.add(Answer.measure(
+                    cluster::cpuSeconds,
+                    () -> (isKilled
+                                    ? cluster.rowsDespiteKill(sql, graph)
+                                    : cluster.query(sql).rows())
+                            .stream().map(Row::values).toList()));
         }
     }
 }

@@ -23,8 +23,9 @@ class QuotesTest {
     void aJournalIsResumedInTheProgramsOwnSystemAfterAClassWasMigrated() throws Exception {
         withSystem(FirstVersion.SETTINGS, FirstVersion::quote);
 
-        withSystem(AS_NODE + Quotes.SETTINGS, system -> assertThat(Quotes.accept(system))
-                .isEqualTo("charged Amount[cents=300, currency=EUR]"));
+        withSystem(
+                AS_NODE + Quotes.SETTINGS,
+                system -> assertThat(Quotes.accept(system)).isEqualTo("charged Amount[cents=300, currency=EUR]"));
     }
 
     private void withSystem(String settings, Consumer<ActorSystem<?>> program) throws Exception {

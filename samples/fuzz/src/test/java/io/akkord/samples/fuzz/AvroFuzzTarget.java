@@ -43,22 +43,15 @@ final class AvroFuzzTarget implements FuzzTarget {
     /** A small file can hold any number of records, which a reader takes one by one. */
     private static final int MOST_RECORDS = 8;
 
-    private static final List<String> SCHEMAS = List.of(
-            """
+    private static final List<String> SCHEMAS = List.of("""
             {"type":"record","name":"R","fields":[{"name":"i","type":"int"},{"name":"s","type":["null","string","R"]},
             {"name":"e","type":{"type":"enum","name":"E","symbols":["A","B"]}},{"name":"b","type":"boolean"},
-            {"name":"f","type":{"type":"fixed","name":"F","size":2}},{"name":"d","type":["double","float","bytes"]}]}""",
-            """
-            {"type":"map","values":{"type":"array","items":["null","long"]}}""",
-            """
-            {"type":"array","items":"null"}""",
-            """
-            {"type":"int","logicalType":"date"}""",
-            """
-            {"type":"long","logicalType":"timestamp-micros"}""",
-            """
-            {"type":"long","logicalType":"local-timestamp-nanos"}""",
-            """
+            {"name":"f","type":{"type":"fixed","name":"F","size":2}},{"name":"d","type":["double","float","bytes"]}]}""", """
+            {"type":"map","values":{"type":"array","items":["null","long"]}}""", """
+            {"type":"array","items":"null"}""", """
+            {"type":"int","logicalType":"date"}""", """
+            {"type":"long","logicalType":"timestamp-micros"}""", """
+            {"type":"long","logicalType":"local-timestamp-nanos"}""", """
             {"type":"fixed","name":"D","size":3,"logicalType":"decimal","precision":6,"scale":2}""");
 
     private final Storage storage = Storage.unguarded();

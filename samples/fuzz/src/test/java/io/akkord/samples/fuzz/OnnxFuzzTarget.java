@@ -51,9 +51,11 @@ final class OnnxFuzzTarget implements FuzzTarget {
                 .isEmpty();
         assertThat(checked(OnnxEdits.markedAsLacking(file, List.of("step"))).metadata(OnnxEdits.MISSING_STEPS))
                 .isPresent();
-        file.outputs().stream().findFirst().ifPresent(output -> assertThat(
-                        checked(OnnxEdits.upTo(file, output)).outputs())
-                .containsExactly(output));
+        file.outputs().stream()
+                .findFirst()
+                .ifPresent(output -> assertThat(
+                                checked(OnnxEdits.upTo(file, output)).outputs())
+                        .containsExactly(output));
         if (OnnxWriter.isPlainNetwork(file)) {
             checked(OnnxWriter.ofSteps(List.of(2), OnnxFile.DOUBLE).before(file));
         }

@@ -16,8 +16,7 @@ import java.util.List;
 
 /** A query over a Delta table to which another writer commits meanwhile, and a merge into one. */
 final class LakePrograms {
-    private static final String CREATE =
-            """
+    private static final String CREATE = """
             {"protocol":{"minReaderVersion":1,"minWriterVersion":2}}
             {"metaData":{"id":"t","format":{"provider":"parquet","options":{}},"partitionColumns":[],"configuration":{},\
             "schemaString":"{\\"type\\":\\"struct\\",\\"fields\\":[{\\"name\\":\\"n\\",\\"type\\":\\"long\\",\\"nullable\\":true,\\"metadata\\":{}}]}"}}

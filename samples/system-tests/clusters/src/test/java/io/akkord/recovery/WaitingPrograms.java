@@ -59,9 +59,10 @@ final class WaitingPrograms {
         Session session = run.session();
         String listener = run.name() + "-listener";
         if (!run.isRestart()) {
-            session.schedule(run.name(), Schedule.every("*/2 * * * * *"), due -> Task.combine(
-                            WaitingPrograms::tell, listener, due)
-                    .impure());
+            session.schedule(
+                    run.name(),
+                    Schedule.every("*/2 * * * * *"),
+                    due -> Task.combine(WaitingPrograms::tell, listener, due).impure());
         }
         run.gate().hold(run);
 

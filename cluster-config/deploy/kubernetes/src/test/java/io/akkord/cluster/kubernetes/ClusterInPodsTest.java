@@ -67,8 +67,7 @@ class ClusterInPodsTest {
         secret(
                 "akkord-bucket",
                 S3Server.shared().variables().entrySet().stream().map(each -> "literal=" + each));
-        String values =
-                """
+        String values = """
                 image: akkord
                 database: {url: "%s", user: %s}
                 checkpoints: {url: "%s"}
@@ -81,12 +80,11 @@ class ClusterInPodsTest {
                   akka.remote.artery.advanced { handshake-timeout = 60 s, tcp.connection-timeout = 30 s }
                 scaler: {enabled: true, min: 2, max: 2}
                 workers: {args: [--allow, %s]}
-                """
-                        .formatted(
-                                database.access().url(),
-                                database.access().user(),
-                                S3Server.shared().newFolder(),
-                                Relay.class.getName());
+                """.formatted(
+                        database.access().url(),
+                        database.access().user(),
+                        S3Server.shared().newFolder(),
+                        Relay.class.getName());
         plane.helm("install nightly --values", plane.file(values), ManifestsTest.CHART)
                 .output();
         kubelet = started(new Kubelet(plane, directory.resolve("pods"), certs.resolve("ca.pem")));

@@ -56,35 +56,26 @@ final class ControlPlane implements AutoCloseable {
     }
 
     private void startEtcd() throws IOException {
-        servers.add(run(
-                "etcd",
-                """
+        servers.add(run("etcd", """
                 --data-dir=etcd --unsafe-no-fsync --listen-client-urls=%1$s --advertise-client-urls=%1$s
-                --listen-peer-urls=%2$s --initial-advertise-peer-urls=%2$s --initial-cluster=default=%2$s"""
-                        .formatted("http://127.0.0.1:" + ports.get(1), "http://127.0.0.1:" + ports.get(2))));
+                --listen-peer-urls=%2$s --initial-advertise-peer-urls=%2$s --initial-cluster=default=%2$s""".formatted("http://127.0.0.1:" + ports.get(1), "http://127.0.0.1:" + ports.get(2))));
     }
 
     private void startApiServer() throws Exception {
         String token = UUID.randomUUID().toString();
         Files.writeString(directory.resolve("tokens"), token + ",admin,1,system:masters\n");
-        Files.writeString(
-                directory.resolve("kubeconfig"),
-                """
+        Files.writeString(directory.resolve("kubeconfig"), """
                 clusters: [{name: test, cluster: {server: "https://127.0.0.1:%d", certificate-authority: ca.pem}}]
                 users: [{name: admin, user: {token: %s}}]
                 contexts: [{name: test, context: {cluster: test, user: admin, namespace: %s}}]
                 current-context: test
-                """
-                        .formatted(port(), token, NAMESPACE));
-        Child server = run(
-                "kube-apiserver",
-                """
+                """.formatted(port(), token, NAMESPACE));
+        Child server = run("kube-apiserver", """
                 --etcd-servers=http://127.0.0.1:%d --bind-address=127.0.0.1 --advertise-address=127.0.0.1
                 --secure-port=%d --tls-cert-file=node.pem --tls-private-key-file=node-key.pem --token-auth-file=tokens
                 --authorization-mode=RBAC --endpoint-reconciler-type=none --service-cluster-ip-range=10.0.0.0/24
                 --service-account-issuer=test --service-account-key-file=node.pem
-                --service-account-signing-key-file=node-key.pem"""
-                        .formatted(ports.get(1), port()));
+                --service-account-signing-key-file=node-key.pem""".formatted(ports.get(1), port()));
         servers.add(server);
         Patience.until(
                 "the API server is ready",
@@ -121,8 +112,7 @@ final class ControlPlane implements AutoCloseable {
 
     /** As a kubelet would. */
     void reportRunning(String pod, String address, boolean ready) throws Exception {
-        String status =
-                """
+        String status = """
                 {"status": {"phase": "Running", "podIP": "%s", "conditions": [{"type": "Ready", "status": "%s"}]}}""";
         kubectl(
                         "patch pod " + pod + " --subresource=status --patch",

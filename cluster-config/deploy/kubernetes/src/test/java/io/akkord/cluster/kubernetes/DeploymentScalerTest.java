@@ -63,11 +63,13 @@ class DeploymentScalerTest {
         Scaler scaler = install("refused");
         Patience.until("there is a pod", () -> pods("refused").size() == 1);
         plane.kubectl("delete serviceaccount refused").output();
-        Patience.until("pods are refused", () -> plane.kubectl(
-                        "run trial --image=akkord --dry-run=server --overrides",
-                        "{\"spec\": {\"serviceAccountName\": \"refused\"}}")
-                .refusal()
-                .contains("not found"));
+        Patience.until(
+                "pods are refused",
+                () -> plane.kubectl(
+                                "run trial --image=akkord --dry-run=server --overrides",
+                                "{\"spec\": {\"serviceAccountName\": \"refused\"}}")
+                        .refusal()
+                        .contains("not found"));
         scaler.start(2);
 
         List<Instance> three = scaler.instances();

@@ -103,7 +103,8 @@ final class Kubelet implements AutoCloseable {
 
     @Override
     public void close() {
-        byUid.values().stream().filter(pod -> pod.node() != null).forEach(pod -> pod.node()
-                .kill());
+        byUid.values().stream()
+                .filter(pod -> pod.node() != null)
+                .forEach(pod -> pod.node().kill());
     }
 }

@@ -69,8 +69,7 @@ class ManifestsTest {
 
     @Test
     void theChartPassesWithEveryValueThatAddsSomething() throws Exception {
-        Path values = plane.file(
-                """
+        Path values = plane.file("""
                 imagePullSecrets: [{name: registry}]
                 database: {createSchema: false}
                 settings: "akkord.allow-code = on\\nakkord.files.allow = [/data]"
@@ -121,8 +120,7 @@ class ManifestsTest {
 
     @Test
     void podsGetTheSharedValuesAndThoseOfTheirRole() throws Exception {
-        Path values = plane.file(
-                """
+        Path values = plane.file("""
                 imagePullPolicy: Always
                 priorityClassName: usual
                 podLabels: {team: data}

@@ -99,16 +99,14 @@ public final class TaskRerun {
     }
 
     private boolean isStored(int task) {
-        Optional<byte[]> bytes =
-                switch (run.place(task)) {
-                    case JOURNAL -> run.inline(task);
-                    case CHECKPOINT -> checkpoints
-                                    .problem(id, task, run.digest(task))
-                                    .isEmpty()
-                            ? checkpoints.read(id, task)
-                            : Optional.empty();
-                    case NOWHERE -> Optional.empty();
-                };
+        Optional<byte[]> bytes = switch (run.place(task)) {
+            case JOURNAL -> run.inline(task);
+            case CHECKPOINT ->
+                checkpoints.problem(id, task, run.digest(task)).isEmpty()
+                        ? checkpoints.read(id, task)
+                        : Optional.empty();
+            case NOWHERE -> Optional.empty();
+        };
         bytes.ifPresent(found -> stored.put(task, found));
         return bytes.isPresent();
     }

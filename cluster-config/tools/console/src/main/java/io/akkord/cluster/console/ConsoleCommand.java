@@ -65,8 +65,9 @@ final class ConsoleCommand implements Callable<Integer> {
         return journal.use(
                 context,
                 () -> serve(new ClosedJournal(
-                        journal.options().open(), journal.options().measurements(""), () -> journal.options()
-                                .checkpoints(""))),
+                        journal.options().open(),
+                        journal.options().measurements(""),
+                        () -> journal.options().checkpoints(""))),
                 access -> serve(RunningCluster.of(access.session())));
     }
 

@@ -63,8 +63,9 @@ abstract class FileCommand implements Callable<Integer> {
                 graph.id(),
                 context,
                 () -> read(new ClosedJournal(
-                        journal.options().open(name), journal.options().measurements(name), () -> journal.options()
-                                .checkpoints(name))),
+                        journal.options().open(name),
+                        journal.options().measurements(name),
+                        () -> journal.options().checkpoints(name))),
                 access -> read(RunningCluster.of(access.session())));
         return follower.look(run ->
                 save(run, follower.damage(), out == null ? Path.of(graph.id().key() + ending) : out));

@@ -210,8 +210,9 @@ class CoordinatorConsoleTest {
                     .containsExactly(from, to);
             assertThat(pair.get("bytes").asInt()).isBetween(BYTES, BYTES + 100);
         });
-        assertThat(answerOnce("timeline?graph=moved", each -> !each.get("transfers")
-                                .isEmpty())
+        assertThat(answerOnce(
+                                "timeline?graph=moved",
+                                each -> !each.get("transfers").isEmpty())
                         .findValuesAsText("way"))
                 .containsExactly("FETCH");
     }

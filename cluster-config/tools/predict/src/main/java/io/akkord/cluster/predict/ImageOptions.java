@@ -138,13 +138,12 @@ final class ImageOptions {
 
     /** Returns the usual preprocessing with the changes that the flags ask for. A range or a mean replaces both of the usual ones. */
     ImagePreprocessing choose(ImagePreprocessing usual, int width, int height) {
-        ImagePreprocessing base =
-                switch (preset == null ? "" : preset.toLowerCase(Locale.ROOT)) {
-                    case "" -> usual;
-                    case "imagenet" -> ImagePreprocessing.imageNet(width, height);
-                    case "plain" -> ImagePreprocessing.stretched(width, height);
-                    default -> throw new LearnException("--preprocessing is " + preset + "; give imagenet or plain");
-                };
+        ImagePreprocessing base = switch (preset == null ? "" : preset.toLowerCase(Locale.ROOT)) {
+            case "" -> usual;
+            case "imagenet" -> ImagePreprocessing.imageNet(width, height);
+            case "plain" -> ImagePreprocessing.stretched(width, height);
+            default -> throw new LearnException("--preprocessing is " + preset + "; give imagenet or plain");
+        };
         if (!range.isEmpty() && range.size() != 2) {
             throw new LearnException("--range needs the values of black and white, as in 0,255");
         }

@@ -43,9 +43,10 @@ final class UsualPreprocessing {
             boolean hasOpenRange =
                     inputs.get(0).type().isFloating() && declared.range().isEmpty();
             return switch (family) {
-                case "" -> mayClassify && hasOpenRange && size.channels() == 3 && givesLogits(network, session)
-                        ? ImagePreprocessing.imageNet(width, height)
-                        : plain;
+                case "" ->
+                    mayClassify && hasOpenRange && size.channels() == 3 && givesLogits(network, session)
+                            ? ImagePreprocessing.imageNet(width, height)
+                            : plain;
                 case "ssd" -> hasOpenRange ? plain.withRange(-1, 1) : plain;
                 case "yunet" -> {
                     ImagePreprocessing padded = plain.withLetterbox(0, false);

@@ -158,15 +158,13 @@ final class VisionOptions {
     }
 
     private BoxDecoder boxes() {
-        BoxDecoder decoder =
-                switch (familyName()) {
-                    case "ssd" -> BoxDecoder.ssd();
-                    case "yolov5" -> BoxDecoder.yoloV5();
-                    case "yolov8" -> BoxDecoder.yoloV8();
-                    case "yunet" -> BoxDecoder.yuNet();
-                    default -> throw new SettingsException(
-                            "--detect is " + family + "; give ssd, yolov5, yolov8 or yunet");
-                };
+        BoxDecoder decoder = switch (familyName()) {
+            case "ssd" -> BoxDecoder.ssd();
+            case "yolov5" -> BoxDecoder.yoloV5();
+            case "yolov8" -> BoxDecoder.yoloV8();
+            case "yunet" -> BoxDecoder.yuNet();
+            default -> throw new SettingsException("--detect is " + family + "; give ssd, yolov5, yolov8 or yunet");
+        };
         decoder = threshold == null ? decoder : decoder.withThreshold(threshold);
         return overlap == null ? decoder : decoder.withOverlap(overlap);
     }

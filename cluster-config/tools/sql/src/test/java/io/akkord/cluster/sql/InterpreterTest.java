@@ -36,15 +36,12 @@ class InterpreterTest extends WithInterpreter {
 
     @Test
     void aViewKeepsWhatItWasMadeOfUntilItIsReplacedOrDropped() {
-        assertThat(
-                        run(
-                                """
+        assertThat(run("""
                         create view "big ""ones""\" as from './sales.csv' where price > 5;
                         CREATE TEMP VIEW n AS(select count(*) n from "Big ""Ones""\");
                         create or replace view N as select n + 1 as n from n;
                         drop view "big ""ones""\"; drop view if exists other;
-                        from n; show tables"""))
-                .containsExactly("n", "3", "name", "n");
+                        from n; show tables""")).containsExactly("n", "3", "name", "n");
         assertRefused("create view v as select 1; create view V as select 2", "or replace");
         assertRefused("create view v as select nothing", "nothing");
         assertRefused("drop view v", "no view v");

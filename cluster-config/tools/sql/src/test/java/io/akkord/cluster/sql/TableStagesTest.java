@@ -66,8 +66,13 @@ class TableStagesTest {
                     .filter(group -> group.plan().isPresent())
                     .toList();
             assertThat(stages).extracting(Shape.Group::name).startsWith("stage 1");
-            assertThat(stages).allSatisfy(stage -> assertThat(explained)
-                    .contains(stage.plan().orElseThrow().substring(3).lines().toList()));
+            assertThat(stages)
+                    .allSatisfy(stage -> assertThat(explained)
+                            .contains(stage.plan()
+                                    .orElseThrow()
+                                    .substring(3)
+                                    .lines()
+                                    .toList()));
         }
     }
 

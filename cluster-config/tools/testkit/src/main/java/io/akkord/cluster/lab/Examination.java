@@ -50,15 +50,17 @@ final class Examination {
                     }
                 });
         for (String id : LabJournal.IDS) {
-            found.computeIfAbsent(id, lost -> new Specimen(
-                            mutation,
-                            id,
-                            Specimen.Outcome.FAILED,
-                            0,
-                            Optional.empty(),
-                            Optional.empty(),
-                            Optional.empty())
-                    .failing("the id is missing from both the journal and the high-water marks"));
+            found.computeIfAbsent(
+                    id,
+                    lost -> new Specimen(
+                                    mutation,
+                                    id,
+                                    Specimen.Outcome.FAILED,
+                                    0,
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.empty())
+                            .failing("the id is missing from both the journal and the high-water marks"));
         }
         found.replaceAll((id, each) -> each.damage().isPresent() ? each : compared(each));
         found.keySet().retainAll(LabJournal.IDS);

@@ -16,8 +16,7 @@ import java.util.List;
 public final class PgBouncer implements AutoCloseable {
 
     /** Round robin exposes any reliance on a session. Drivers before 42.7.5 send the ignored parameter. */
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             [databases]
             akkord = host=127.0.0.1 port=%s
             [pgbouncer]

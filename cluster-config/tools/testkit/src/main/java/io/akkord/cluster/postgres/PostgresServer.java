@@ -139,14 +139,12 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Writes settings by which nodes find the journal, for {@code akkord node --conf}; only this user may read them. */
     public Path writeSettings(Path file) {
-        String settings =
-                """
+        String settings = """
                 akkord.journal {
                   backend = postgresql
                   postgresql { url = "%s", user = "%s", password = "%s", schema = "%s" }
                 }
-                """
-                        .formatted(access().url(), USER, password, SCHEMA);
+                """.formatted(access().url(), USER, password, SCHEMA);
         try {
             return ServerFiles.writeSecret(file, settings);
         } catch (IOException e) {

@@ -24,8 +24,7 @@ final class ServerProcess {
      * Runs the command behind the first two arguments until the process that the first names has ended, whose directory is
      * then deleted, or until it is told to end.
      */
-    private static final String WATCH =
-            """
+    private static final String WATCH = """
             parent=$1; directory=$2; entry=$3; shift 3
             trap '' INT HUP
             lives() { kill -0 "$parent" 2>/dev/null || [ -d "$entry" ]; }

@@ -103,8 +103,9 @@ public final class Contracting {
         }
         Chunks chunks = Chunks.of(lengths);
         int[] counts = new int[letters.summed().length()];
-        Arrays.setAll(counts, i -> a.chunks()
-                .count(letters.a().indexOf(letters.summed().charAt(i))));
+        Arrays.setAll(
+                counts,
+                i -> a.chunks().count(letters.a().indexOf(letters.summed().charAt(i))));
         return new Node("contract", a.dtype(), chunks, List.of(a, b), (chunk, lowering) -> {
             int[] place = chunks.place(chunk);
             List<Task<Block>> sums = new ArrayList<>();

@@ -42,8 +42,8 @@ public final class Expressions {
      */
     public static Node unary(Op op, Node node) {
         return switch (op) {
-            case ISNAN, ISINF, ISFINITE -> unary(
-                    op, DType.BOOLEAN, cast(node, node.dtype().floating()));
+            case ISNAN, ISINF, ISFINITE ->
+                unary(op, DType.BOOLEAN, cast(node, node.dtype().floating()));
             case LOGICAL_NOT -> unary(op, DType.BOOLEAN, node);
             case INVERT -> node.dtype() == DType.BOOLEAN ? unary(Op.LOGICAL_NOT, node) : unary(op, node.dtype(), node);
             case NEGATIVE, SQUARE, SIGN -> {
@@ -55,8 +55,8 @@ public final class Expressions {
             case ABSOLUTE -> node.dtype() == DType.BOOLEAN ? node : unary(op, real(node.dtype()), node);
             case REAL, IMAGINARY -> unary(op, DType.DOUBLE, node);
             case FLOOR, CEIL, RINT, TRUNC -> node.dtype().isWhole() ? node : unary(op, node.dtype(), node);
-            default -> unary(
-                    op, node.dtype().floating(), cast(node, node.dtype().floating()));
+            default ->
+                unary(op, node.dtype().floating(), cast(node, node.dtype().floating()));
         };
     }
 
@@ -93,17 +93,15 @@ public final class Expressions {
 
     /** The type that both inputs are brought to. */
     private static DType common(Op op, DType promoted) {
-        DType common =
-                switch (op) {
-                    case DIVIDE, ARCTAN2, HYPOT -> promoted.floating();
-                    case COMPLEX -> DType.DOUBLE;
-                    default -> promoted;
-                };
-        boolean refusesBooleans =
-                switch (op) {
-                    case SUBTRACT, FLOOR_DIVIDE, MOD, POWER, LEFT_SHIFT, RIGHT_SHIFT -> true;
-                    default -> false;
-                };
+        DType common = switch (op) {
+            case DIVIDE, ARCTAN2, HYPOT -> promoted.floating();
+            case COMPLEX -> DType.DOUBLE;
+            default -> promoted;
+        };
+        boolean refusesBooleans = switch (op) {
+            case SUBTRACT, FLOOR_DIVIDE, MOD, POWER, LEFT_SHIFT, RIGHT_SHIFT -> true;
+            default -> false;
+        };
         if (!op.isFor(common) || (refusesBooleans && common == DType.BOOLEAN)) {
             throw unsupported(op, common);
         }

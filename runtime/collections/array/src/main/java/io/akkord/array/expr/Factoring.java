@@ -231,8 +231,10 @@ public final class Factoring {
                                 .toArray(int[][]::new)),
                         List.of(whole),
                         (chunk, lowering) -> Calls.call(
-                                Factorization::pick, which, lowering.shared(owner, 0, () -> lowering.task(whole, 0)
-                                        .map(Factorization::svd)))))
+                                Factorization::pick,
+                                which,
+                                lowering.shared(
+                                        owner, 0, () -> lowering.task(whole, 0).map(Factorization::svd)))))
                 .toList();
     }
 }

@@ -57,8 +57,9 @@ final class Fusion {
             if (path.size() == before) {
                 path.pop();
                 consumers.put(node, new ArrayList<>());
-                node.inputs().forEach(input -> Objects.requireNonNull(consumers.get(input))
-                        .add(node));
+                node.inputs()
+                        .forEach(input ->
+                                Objects.requireNonNull(consumers.get(input)).add(node));
                 order.add(node);
             }
         }

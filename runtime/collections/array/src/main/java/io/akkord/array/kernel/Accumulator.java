@@ -41,11 +41,12 @@ abstract class Accumulator implements TileMachine.Consumer {
         return switch (reduction) {
             case MOMENTS -> new Moments(region, axes, input);
             case ARGMIN, ARGMAX -> new Extremum(reduction == Reduction.ARGMAX, region, axes, input);
-            default -> switch (input.wide()) {
-                case COMPLEX -> new ComplexFold(reduction, region, axes);
-                case DOUBLE -> new DoubleFold(reduction, region, axes);
-                default -> new LongFold(reduction, region, axes);
-            };
+            default ->
+                switch (input.wide()) {
+                    case COMPLEX -> new ComplexFold(reduction, region, axes);
+                    case DOUBLE -> new DoubleFold(reduction, region, axes);
+                    default -> new LongFold(reduction, region, axes);
+                };
         };
     }
 

@@ -93,15 +93,14 @@ final class Blosc {
     }
 
     private void unpack(int from, int packed, byte[] to, int at, int length) throws IOException {
-        int unpacked =
-                switch (flags >> 5) {
-                    case 0 -> BloscLz.decode(stored.array(), from, packed, to, at, length);
-                    case 1 -> unpack(new Lz4Decompressor(), from, packed, to, at, length);
-                    case 2 -> unpack(new SnappyDecompressor(), from, packed, to, at, length);
-                    case 3 -> inflate(from, packed, to, at, length);
-                    case 4 -> unpack(new ZstdDecompressor(), from, packed, to, at, length);
-                    default -> throw new IOException("Blosc's compression number " + (flags >> 5) + " is unknown");
-                };
+        int unpacked = switch (flags >> 5) {
+            case 0 -> BloscLz.decode(stored.array(), from, packed, to, at, length);
+            case 1 -> unpack(new Lz4Decompressor(), from, packed, to, at, length);
+            case 2 -> unpack(new SnappyDecompressor(), from, packed, to, at, length);
+            case 3 -> inflate(from, packed, to, at, length);
+            case 4 -> unpack(new ZstdDecompressor(), from, packed, to, at, length);
+            default -> throw new IOException("Blosc's compression number " + (flags >> 5) + " is unknown");
+        };
         if (unpacked != length) {
             throw new IOException("the Blosc buffer is damaged: " + unpacked + " bytes instead of " + length);
         }

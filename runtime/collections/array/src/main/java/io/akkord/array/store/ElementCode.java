@@ -23,11 +23,12 @@ record ElementCode(char kind, int width, boolean littleEndian) {
     static ElementCode parse(String text) {
         String known = text.length() >= 3 && "<>|=".indexOf(text.charAt(0)) >= 0 ? text.substring(1) : "";
         return switch (known) {
-            case "b1", "i1", "u1", "i2", "u2", "i4", "u4", "i8", "u8", "f2", "f4", "f8", "c8", "c16" -> new ElementCode(
-                    known.charAt(0), Integer.parseInt(known.substring(1)), text.charAt(0) != '>');
-            default -> throw new IllegalArgumentException("elements of type \"" + text
-                    + "\" are not supported; use bool, integers, floats of up to 64 bits, complex64"
-                    + " or complex128");
+            case "b1", "i1", "u1", "i2", "u2", "i4", "u4", "i8", "u8", "f2", "f4", "f8", "c8", "c16" ->
+                new ElementCode(known.charAt(0), Integer.parseInt(known.substring(1)), text.charAt(0) != '>');
+            default ->
+                throw new IllegalArgumentException("elements of type \"" + text
+                        + "\" are not supported; use bool, integers, floats of up to 64 bits, complex64"
+                        + " or complex128");
         };
     }
 
@@ -120,12 +121,11 @@ record ElementCode(char kind, int width, boolean littleEndian) {
     private static float half(short bits) {
         int exponent = bits >> 10 & 0x1F;
         int fraction = bits & 0x3FF;
-        float size =
-                switch (exponent) {
-                    case 0 -> fraction * 0x1p-24f;
-                    case 0x1F -> fraction == 0 ? Float.POSITIVE_INFINITY : Float.NaN;
-                    default -> (fraction + 0x400) * 0x1p-25f * (1 << exponent);
-                };
+        float size = switch (exponent) {
+            case 0 -> fraction * 0x1p-24f;
+            case 0x1F -> fraction == 0 ? Float.POSITIVE_INFINITY : Float.NaN;
+            default -> (fraction + 0x400) * 0x1p-25f * (1 << exponent);
+        };
         return bits < 0 ? -size : size;
     }
 

@@ -77,8 +77,9 @@ final class ZarrVersion3 {
             case "transpose" -> new ChunkCoding.Transposed(ZarrJson.ints(own, "order"), coding(rest, code, fill));
             case "bytes" -> packed(rest, new ChunkCoding.Elements(code.withOrder(!"big".equals(own.get("endian")))));
             case "sharding_indexed" -> packed(rest, shards(own, code, fill));
-            default -> throw new IllegalArgumentException("its codec \"" + name(codecs.get(0))
-                    + "\" is not supported; the first codec must be transpose, bytes or sharding_indexed");
+            default ->
+                throw new IllegalArgumentException("its codec \"" + name(codecs.get(0))
+                        + "\" is not supported; the first codec must be transpose, bytes or sharding_indexed");
         };
     }
 

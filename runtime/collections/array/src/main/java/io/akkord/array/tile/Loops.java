@@ -36,9 +36,8 @@ final class Loops {
         return switch (to.wide()) {
             case COMPLEX -> from == to ? ComplexLoops::copy : ComplexLoops::widen;
             case DOUBLE -> from.isWhole() ? LongLoops::toDoubles : TileLoop.unary(x -> x);
-            default -> to == DType.BOOLEAN
-                    ? truth(from)
-                    : from.isWhole() ? TileLoop.unaryWhole(x -> x) : DoubleLoops::toLongs;
+            default ->
+                to == DType.BOOLEAN ? truth(from) : from.isWhole() ? TileLoop.unaryWhole(x -> x) : DoubleLoops::toLongs;
         };
     }
 

@@ -121,8 +121,12 @@ final class LinearOperations {
             Linear.Svd svd = Linear.svd(x);
             return svd.u().times(svd.s()).matmul(svd.vt());
         });
-        all.unary("singular", "np.linalg.svd(finite(x), compute_uv=False)", "norms(x)", TALL, x -> Linear.svd(x)
-                .s());
+        all.unary(
+                "singular",
+                "np.linalg.svd(finite(x), compute_uv=False)",
+                "norms(x)",
+                TALL,
+                x -> Linear.svd(x).s());
         all.unary(
                 "singular.compressed",
                 "np.linalg.svd(finite(x), compute_uv=False)",

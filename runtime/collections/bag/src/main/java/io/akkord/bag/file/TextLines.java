@@ -18,8 +18,8 @@ import java.util.Optional;
  * @param explicitUtf8 present if the user has asked for UTF-8, which otherwise stands for detection
  */
 public record TextLines(
-        String charset, @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Boolean> explicitUtf8)
-        implements Format<String> {
+        String charset,
+        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Boolean> explicitUtf8) implements Format<String> {
     public static final TextLines DETECTED = new TextLines(UTF_8.name(), Optional.empty());
 
     public static TextLines in(Charset charset) {

@@ -51,10 +51,12 @@ public final class Narrow {
         @Override
         public Iterator<B> apply(Iterator<A> records, StageScope scope) {
             Operation1<? super A, ? extends Iterable<? extends B>> expand = function.get();
-            return Feed.flatMap(records, record -> Objects.requireNonNull(
-                            expand.apply(record),
-                            "the function of a flatMap returned null; return List.of() for no records")
-                    .iterator());
+            return Feed.flatMap(
+                    records,
+                    record -> Objects.requireNonNull(
+                                    expand.apply(record),
+                                    "the function of a flatMap returned null; return List.of() for no records")
+                            .iterator());
         }
     }
 

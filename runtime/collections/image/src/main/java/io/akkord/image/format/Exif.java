@@ -15,14 +15,13 @@ public final class Exif {
 
     /** The tags, if the file has any. */
     public static Optional<TiffTags> read(ImageInputStream in) throws IOException {
-        long at =
-                switch (ImageFormat.of(in)) {
-                    case TIFF -> 0;
-                    case JPEG -> inJpeg(in);
-                    case PNG -> PngChunks.find(in, "eXIf", "IEND");
-                    case WEBP -> inWebp(in);
-                    default -> -1;
-                };
+        long at = switch (ImageFormat.of(in)) {
+            case TIFF -> 0;
+            case JPEG -> inJpeg(in);
+            case PNG -> PngChunks.find(in, "eXIf", "IEND");
+            case WEBP -> inWebp(in);
+            default -> -1;
+        };
         return at >= 0 && TiffTags.begins(in, at) ? Optional.of(TiffTags.read(in, at)) : Optional.empty();
     }
 

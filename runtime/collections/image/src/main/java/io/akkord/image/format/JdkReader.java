@@ -32,13 +32,12 @@ public final class JdkReader {
      */
     public static <T> T read(ImageInputStream file, Use<T> use) throws IOException {
         ImageFormat format = ImageFormat.of(file);
-        ImageInputStream in =
-                switch (format) {
-                    case JPEG -> withoutProfile(file);
-                    case PNG -> withoutClearColour(file);
-                    case TIFF -> tiff(file);
-                    default -> new PatchedFile(file, Map.of());
-                };
+        ImageInputStream in = switch (format) {
+            case JPEG -> withoutProfile(file);
+            case PNG -> withoutClearColour(file);
+            case TIFF -> tiff(file);
+            default -> new PatchedFile(file, Map.of());
+        };
         Iterator<ImageReader> readers = ImageIO.getImageReaders(in);
         if (!readers.hasNext()) {
             throw new UnknownFormatException(

@@ -73,13 +73,12 @@ final class OpenCvKernel implements Kernel {
 
     /** The flags for a reduction are independent of those for the channels, although their names mention grayscale. */
     private static int flags(int reduction) {
-        int scale =
-                switch (reduction) {
-                    case 2 -> opencv_imgcodecs.IMREAD_REDUCED_GRAYSCALE_2;
-                    case 4 -> opencv_imgcodecs.IMREAD_REDUCED_GRAYSCALE_4;
-                    case 8 -> opencv_imgcodecs.IMREAD_REDUCED_GRAYSCALE_8;
-                    default -> 0;
-                };
+        int scale = switch (reduction) {
+            case 2 -> opencv_imgcodecs.IMREAD_REDUCED_GRAYSCALE_2;
+            case 4 -> opencv_imgcodecs.IMREAD_REDUCED_GRAYSCALE_4;
+            case 8 -> opencv_imgcodecs.IMREAD_REDUCED_GRAYSCALE_8;
+            default -> 0;
+        };
         return scale | IMREAD_ANYCOLOR | IMREAD_IGNORE_ORIENTATION;
     }
 

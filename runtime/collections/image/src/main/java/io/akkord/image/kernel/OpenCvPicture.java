@@ -288,10 +288,13 @@ final class OpenCvPicture implements Picture {
         return switch (format) {
             case "webp" -> new int[] {opencv_imgcodecs.IMWRITE_WEBP_QUALITY, quality};
             case "jpeg" -> new int[] {opencv_imgcodecs.IMWRITE_JPEG_QUALITY, quality};
-                // The JDK cannot read 16 bits that were written with a predictor.
-            case "tiff", "tif" -> has16Bits()
-                    ? new int[] {opencv_imgcodecs.IMWRITE_TIFF_PREDICTOR, opencv_imgcodecs.IMWRITE_TIFF_PREDICTOR_NONE}
-                    : new int[0];
+            // The JDK cannot read 16 bits that were written with a predictor.
+            case "tiff", "tif" ->
+                has16Bits()
+                        ? new int[] {
+                            opencv_imgcodecs.IMWRITE_TIFF_PREDICTOR, opencv_imgcodecs.IMWRITE_TIFF_PREDICTOR_NONE
+                        }
+                        : new int[0];
             default -> new int[0];
         };
     }

@@ -18,7 +18,12 @@ import java.util.Optional;
  * @param pixels exactly {@code width * height * channels} values
  * @param lowBytes the lower byte of each sample, if the raster has 16 bits per sample
  */
-public record Raster(int width, int height, int channels, byte[] pixels, @Added Optional<byte[]> lowBytes) {
+public record Raster(
+        int width,
+        int height,
+        int channels,
+        byte[] pixels,
+        @Added Optional<byte[]> lowBytes) {
 
     /**
      * Creates a raster without copying its samples.

@@ -33,17 +33,16 @@ record OddImage(String name, byte[] file, Raster picture, int orientation) {
             for (int column = 0; column < picture.width(); column++) {
                 int right = picture.width() - 1 - column;
                 int below = picture.height() - 1 - row;
-                int[] place =
-                        switch (orientation) {
-                            case 2 -> new int[] {right, row};
-                            case 3 -> new int[] {right, below};
-                            case 4 -> new int[] {column, below};
-                            case 5 -> new int[] {row, column};
-                            case 6 -> new int[] {below, column};
-                            case 7 -> new int[] {below, right};
-                            case 8 -> new int[] {row, right};
-                            default -> new int[] {column, row};
-                        };
+                int[] place = switch (orientation) {
+                    case 2 -> new int[] {right, row};
+                    case 3 -> new int[] {right, below};
+                    case 4 -> new int[] {column, below};
+                    case 5 -> new int[] {row, column};
+                    case 6 -> new int[] {below, column};
+                    case 7 -> new int[] {below, right};
+                    case 8 -> new int[] {row, right};
+                    default -> new int[] {column, row};
+                };
                 for (int channel = 0; channel < picture.channels(); channel++) {
                     int at = (place[1] * upright.width() + place[0]) * picture.channels() + channel;
                     Depth.set(upright, at, picture.value(column, row, channel));

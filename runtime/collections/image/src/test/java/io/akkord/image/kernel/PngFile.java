@@ -22,12 +22,11 @@ final class PngFile {
     static OddImage of(Random random) throws IOException {
         Kind kind = Kind.values()[random.nextInt(3)];
         boolean clear = kind != Kind.PALETTE && random.nextInt(3) == 0;
-        int bits =
-                switch (kind) {
-                    case PALETTE -> NAMES[random.nextInt(4)];
-                    case GREY -> clear ? 8 << random.nextInt(2) : GREYS[random.nextInt(5)];
-                    default -> 8 << random.nextInt(2);
-                };
+        int bits = switch (kind) {
+            case PALETTE -> NAMES[random.nextInt(4)];
+            case GREY -> clear ? 8 << random.nextInt(2) : GREYS[random.nextInt(5)];
+            default -> 8 << random.nextInt(2);
+        };
         Drawing drawing = Drawing.of(random, kind, bits, clear);
         int orientation = random.nextInt(9);
         byte[] file = new PngFile().write(drawing, random.nextBoolean(), orientation);

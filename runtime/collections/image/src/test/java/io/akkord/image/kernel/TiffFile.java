@@ -54,13 +54,12 @@ final class TiffFile {
         tags.put(257, new int[] {drawing.height()});
         tags.put(258, bits);
         tags.put(259, new int[] {1});
-        int photometric =
-                switch (drawing.kind()) {
-                    case GREY -> negative ? 0 : 1;
-                    case COLOURS -> 2;
-                    case PALETTE -> 3;
-                    case INKS -> 5;
-                };
+        int photometric = switch (drawing.kind()) {
+            case GREY -> negative ? 0 : 1;
+            case COLOURS -> 2;
+            case PALETTE -> 3;
+            case INKS -> 5;
+        };
         tags.put(262, new int[] {photometric});
         if (orientation > 0) {
             tags.put(274, new int[] {orientation});

@@ -122,8 +122,9 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
 
     Layout layout() {
         Map<String, String> times = new HashMap<>();
-        numbers.stream().map(all::get).forEach(column -> timeType(column)
-                .ifPresent(type -> times.put(column.name(), type)));
+        numbers.stream()
+                .map(all::get)
+                .forEach(column -> timeType(column).ifPresent(type -> times.put(column.name(), type)));
         return new Layout(List.of(numbers.size()), names(numbers), names(texts), Optional.of(times));
     }
 

@@ -127,8 +127,10 @@ public record LargeIntegers(Map<String, List<String>> values) {
 
     public LargeIntegers plus(LargeIntegers other) {
         Map<String, List<String>> all = new TreeMap<>(values);
-        other.values.forEach((column, more) ->
-                all.merge(column, more, (first, second) -> Stream.concat(first.stream(), second.stream())
+        other.values.forEach((column, more) -> all.merge(
+                column,
+                more,
+                (first, second) -> Stream.concat(first.stream(), second.stream())
                         .distinct()
                         .limit(MOST_VALUES + 1)
                         .toList()));

@@ -16,7 +16,12 @@ import java.util.stream.IntStream;
  */
 @Internal
 public record Cut(
-        Ranks ranks, long seed, List<Long> from, List<Long> to, boolean inside, @Added Optional<List<Integer>> ranges) {
+        Ranks ranks,
+        long seed,
+        List<Long> from,
+        List<Long> to,
+        boolean inside,
+        @Added Optional<List<Integer>> ranges) {
 
     public Cut {
         from = List.copyOf(from);

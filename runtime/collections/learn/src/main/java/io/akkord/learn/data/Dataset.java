@@ -289,9 +289,10 @@ public record Dataset(
     private Dataset cut(long seed, List<Long> from, List<Long> to, boolean inside) {
         List<Ranks> ranks = ranks();
         return withPartitions(
-                IntStream.range(0, partitions.size()).mapToObj(i -> partitions
-                        .get(i)
-                        .after(new Cut(ranks.get(i), seed, from, to, inside, Optional.empty()))),
+                IntStream.range(0, partitions.size())
+                        .mapToObj(i -> partitions
+                                .get(i)
+                                .after(new Cut(ranks.get(i), seed, from, to, inside, Optional.empty()))),
                 isWeighted);
     }
 

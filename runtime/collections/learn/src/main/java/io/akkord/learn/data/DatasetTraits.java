@@ -13,7 +13,9 @@ import java.util.Optional;
  */
 @Internal
 public record DatasetTraits(
-        Optional<SplitKey> splitKey, Optional<String> unlearnable, @Added Optional<List<String>> mergedColumns) {
+        Optional<SplitKey> splitKey,
+        Optional<String> unlearnable,
+        @Added Optional<List<String>> mergedColumns) {
 
     static Optional<DatasetTraits> of(
             Optional<SplitKey> splitKey, Optional<String> unlearnable, Optional<List<String>> mergedColumns) {

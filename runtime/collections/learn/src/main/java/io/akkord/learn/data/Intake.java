@@ -127,12 +127,13 @@ public final class Intake {
                                 FEWEST_JOINED_SEGMENTS,
                                 MOST_SEGMENT_COUNTS / data.target().strata());
         return data.withPartitions(
-                IntStream.range(0, filled.size()).mapToObj(i -> data.partitions()
-                        .get(i)
-                        .withSegments(Optional.of(PackedSegments.of(
-                                data.target().strata(),
-                                hasGap,
-                                Segment.joined(segments(filled.get(i), data.target()), factor))))),
+                IntStream.range(0, filled.size())
+                        .mapToObj(i -> data.partitions()
+                                .get(i)
+                                .withSegments(Optional.of(PackedSegments.of(
+                                        data.target().strata(),
+                                        hasGap,
+                                        Segment.joined(segments(filled.get(i), data.target()), factor))))),
                 data.isWeighted());
     }
 

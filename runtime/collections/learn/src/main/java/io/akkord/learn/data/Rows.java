@@ -27,7 +27,11 @@ import java.util.stream.Stream;
  * @param sparseIndex the positions of the stored values if the rows are sparse, or empty for dense rows
  */
 public record Rows(
-        int count, int width, double[] numbers, List<List<String>> texts, @Added Optional<SparseIndex> sparseIndex) {
+        int count,
+        int width,
+        double[] numbers,
+        List<List<String>> texts,
+        @Added Optional<SparseIndex> sparseIndex) {
 
     /** Sparse rows are made dense in slices of so many numbers. */
     private static final int DENSE_SLICE = 1 << 20;

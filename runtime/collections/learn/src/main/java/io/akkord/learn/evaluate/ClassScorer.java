@@ -28,10 +28,8 @@ record ClassScorer(Measure measure, String label) implements Scorer {
             case PRECISION -> evaluation.confusion().precision(label);
             case RECALL -> evaluation.confusion().recall(label);
             case F1 -> evaluation.confusion().f1(label);
-            case AVERAGE_PRECISION -> evaluation
-                    .curves(this)
-                    .get(evaluation.target().indexOf(label))
-                    .averagePrecision();
+            case AVERAGE_PRECISION ->
+                evaluation.curves(this).get(evaluation.target().indexOf(label)).averagePrecision();
         };
     }
 

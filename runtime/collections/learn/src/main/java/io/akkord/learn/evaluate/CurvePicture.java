@@ -57,8 +57,10 @@ final class CurvePicture {
 
     /** A straight line between two thresholds would promise a precision that none gives. */
     private static Stream<String> steps(List<Curve.Point> points) {
-        return IntStream.range(1, points.size()).boxed().flatMap(i -> Stream.of(points.get(i - 1), points.get(i))
-                .map(end -> at(end.recall(), points.get(i).precision())));
+        return IntStream.range(1, points.size())
+                .boxed()
+                .flatMap(i -> Stream.of(points.get(i - 1), points.get(i))
+                        .map(end -> at(end.recall(), points.get(i).precision())));
     }
 
     private void axes(String across, String up) {

@@ -28,7 +28,11 @@ import org.jspecify.annotations.Nullable;
  * @param seed the random seed for the shuffles
  * @param scorer the score to measure if it is not a {@link Metric} constant
  */
-public record PermutationImportance(@Nullable Metric metric, int repeats, long seed, @Added Optional<Scorer> scorer) {
+public record PermutationImportance(
+        @Nullable Metric metric,
+        int repeats,
+        long seed,
+        @Added Optional<Scorer> scorer) {
     /** Values are shuffled within a pile, and in a small one too many would stay where they are. */
     private static final int LEAST_ROWS_A_PILE = 100;
 

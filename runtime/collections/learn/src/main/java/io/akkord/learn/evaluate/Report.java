@@ -32,9 +32,11 @@ final class Report {
                     Locale.ROOT, "%n%-17s  %s%s", metric, text.apply(metric::of), isMacro ? "  (macro average)" : ""));
         }
         for (String name : example.scores().orElse(Map.of()).keySet()) {
-            lines.append(String.format(Locale.ROOT, "%n%-17s  %s", name, text.apply(each -> each.scores()
-                    .orElse(Map.of())
-                    .getOrDefault(name, Double.NaN))));
+            lines.append(String.format(
+                    Locale.ROOT,
+                    "%n%-17s  %s",
+                    name,
+                    text.apply(each -> each.scores().orElse(Map.of()).getOrDefault(name, Double.NaN))));
         }
         return lines.toString();
     }

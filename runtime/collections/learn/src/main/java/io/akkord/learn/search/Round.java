@@ -26,7 +26,13 @@ import java.util.stream.Stream;
  */
 @Internal
 public record Round(
-        int number, int last, Metric metric, int folds, int factor, long seed, @Added Optional<Scorer> scorer) {
+        int number,
+        int last,
+        Metric metric,
+        int folds,
+        int factor,
+        long seed,
+        @Added Optional<Scorer> scorer) {
     /** Steps with more features may exceed the size of a call, so their dataset is stored instead. */
     private static final int MOST_FEATURES_IN_A_CALL = 2000;
 

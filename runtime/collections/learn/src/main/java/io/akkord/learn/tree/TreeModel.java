@@ -40,8 +40,11 @@ import java.util.Optional;
  * @param details the objective, shard count and learning curve, or empty for the defaults
  */
 public record TreeModel(
-        Layout layout, Target target, boolean isForest, List<Tree> trees, @Added Optional<TreeDetails> details)
-        implements Model, Exportable {
+        Layout layout,
+        Target target,
+        boolean isForest,
+        List<Tree> trees,
+        @Added Optional<TreeDetails> details) implements Model, Exportable {
 
     private static final String FILE = "lightgbm.txt";
 

@@ -110,8 +110,9 @@ class EvaluationTest {
 
         List<String> theirs = Python.run("metrics.py", files.toArray());
 
-        assertThat(ours).hasSize(38).zipSatisfy(theirs, (our, their) -> assertThat(our)
-                .isCloseTo(Double.parseDouble(their), within(1e-7)));
+        assertThat(ours)
+                .hasSize(38)
+                .zipSatisfy(theirs, (our, their) -> assertThat(our).isCloseTo(Double.parseDouble(their), within(1e-7)));
     }
 
     static double medianError(Examples truth, Predictions predicted) {

@@ -165,8 +165,8 @@ class SvmTest {
                         new double[] {i < 4 ? i % 2 * 2 - 1 : 3 + ROWS.at(i, 0), i < 4 ? i - 1.5 : 5 + ROWS.at(i, 1)})
                 .toArray(double[][]::new));
 
-        LinearModel model = (LinearModel)
-                fit(LinearSvm.ofCost(1e5), Made.classes(session, rows, 1, x -> x[0] > 0 ? "right" : "left"));
+        LinearModel model = (LinearModel) fit(
+                LinearSvm.ofCost(1e5), Made.classes(session, rows, 1, x -> x[0] > 0 ? "right" : "left"));
 
         assertThat(model.coefficients()).containsExactly(new double[] {1, 0}, within(1e-3));
         assertThat(model.predict(rows).hasProbabilities()).isFalse();

@@ -324,9 +324,10 @@ class TreesTest {
     private static double[] asLightGbm(Predictions said) {
         return switch (said.target().classes().size()) {
             case 0 -> said.values();
-            case 2 -> IntStream.range(0, said.count())
-                    .mapToDouble(row -> said.probabilities()[2 * row + 1])
-                    .toArray();
+            case 2 ->
+                IntStream.range(0, said.count())
+                        .mapToDouble(row -> said.probabilities()[2 * row + 1])
+                        .toArray();
             default -> said.probabilities();
         };
     }

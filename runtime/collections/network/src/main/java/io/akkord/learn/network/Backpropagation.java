@@ -156,19 +156,21 @@ final class Backpropagation implements AutoCloseable {
         Tensor labels = tensor(batch.labels(), batch.count());
         Loss loss = plan.loss();
         return switch (loss.kind()) {
-            case CROSS_ENTROPY -> torch.nll_loss(
-                    outputs.log_softmax(1),
-                    labels.to(torch.ScalarType.Long),
-                    new TensorOptional(),
-                    NO_REDUCTION,
-                    NO_CLASS);
+            case CROSS_ENTROPY ->
+                torch.nll_loss(
+                        outputs.log_softmax(1),
+                        labels.to(torch.ScalarType.Long),
+                        new TensorOptional(),
+                        NO_REDUCTION,
+                        NO_CLASS);
             case SQUARED -> torch.mse_loss(outputs.flatten(), labels, NO_REDUCTION);
             case ABSOLUTE -> torch.l1_loss(outputs.flatten(), labels, NO_REDUCTION);
-            case HUBER -> torch.huber_loss(
-                    outputs.flatten(),
-                    labels,
-                    NO_REDUCTION,
-                    loss.threshold() / plan.totals().deviation());
+            case HUBER ->
+                torch.huber_loss(
+                        outputs.flatten(),
+                        labels,
+                        NO_REDUCTION,
+                        loss.threshold() / plan.totals().deviation());
         };
     }
 

@@ -15,7 +15,8 @@ import java.util.stream.IntStream;
  * @param lossSum of the rows of this epoch so far, if the training records it
  */
 @Internal
-public record TrainingState(Weights weights, Moments moments, long rows, @Added Optional<Double> lossSum) {
+public record TrainingState(
+        Weights weights, Moments moments, long rows, @Added Optional<Double> lossSum) {
 
     public TrainingState(Weights weights, Moments moments, long rows) {
         this(weights, moments, rows, Optional.empty());

@@ -46,8 +46,8 @@ final class FileNames {
                     NO_LETTERS.matcher(name).replaceAll(""),
                     date.find() ? date.group(1) + date.group(2) + date.group(3) : UNDATED,
                     NUMBER.matcher(name)
-                            .replaceAll(
-                                    n -> "0".repeat(Math.max(0, 20 - n.group().length())) + n.group()),
+                            .replaceAll(n ->
+                                    "0".repeat(Math.max(0, 20 - n.group().length())) + n.group()),
                     generation);
         }
     }

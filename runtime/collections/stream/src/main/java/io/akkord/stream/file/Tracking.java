@@ -181,10 +181,11 @@ final class Tracking {
                 continue;
             }
             List<Known> candidates = new ArrayList<>();
-            keys.of(file).forEach(each -> index.getOrDefault(each, List.of()).stream()
-                    .filter(known -> orphans.containsKey(known.split()))
-                    .limit(MOST_CANDIDATES)
-                    .forEach(candidates::add));
+            keys.of(file)
+                    .forEach(each -> index.getOrDefault(each, List.of()).stream()
+                            .filter(known -> orphans.containsKey(known.split()))
+                            .limit(MOST_CANDIDATES)
+                            .forEach(candidates::add));
             candidates.sort(Comparator.comparing(Known::isUnreadCopy));
             for (Known known : candidates) {
                 if ((owner == null || (!known.isUnreadCopy() && !known.isMissing()))

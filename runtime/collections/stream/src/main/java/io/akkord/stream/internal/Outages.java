@@ -68,7 +68,8 @@ public final class Outages {
     }
 
     private static boolean isOfParser(Throwable thrown) {
-        return Stream.of(thrown.getStackTrace()).limit(1).anyMatch(frame -> PARSERS.stream()
-                .anyMatch(frame.getClassName()::startsWith));
+        return Stream.of(thrown.getStackTrace())
+                .limit(1)
+                .anyMatch(frame -> PARSERS.stream().anyMatch(frame.getClassName()::startsWith));
     }
 }

@@ -136,7 +136,8 @@ public record GrowingRows(String name, Jdbc database, String query, String colum
         }
         RowsMemo memo = RowsMemo.of(range);
         List<RowsJson.Row> rows = database.inTransaction(
-                true, connection -> new RowsJson(new TablePoll(this, connection, memo.scale()), withInstants)
+                true,
+                connection -> new RowsJson(new TablePoll(this, connection, memo.scale()), withInstants)
                         .between(range.from(), range.to()));
         long surplus = rows.size() - memo.planned().rows();
         if (surplus > 0) {

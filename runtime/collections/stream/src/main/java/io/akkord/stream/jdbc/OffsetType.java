@@ -34,8 +34,8 @@ enum OffsetType {
             return Optional.of(INSTANT);
         }
         return switch (result.getColumnType(column)) {
-            case Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT, Types.NUMERIC, Types.DECIMAL -> Optional
-                    .of(NUMBER);
+            case Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT, Types.NUMERIC, Types.DECIMAL ->
+                Optional.of(NUMBER);
             case Types.TIMESTAMP -> Optional.of(TIMESTAMP);
             default -> Optional.empty();
         };
@@ -71,9 +71,10 @@ enum OffsetType {
             return switch (this) {
                 case NUMBER -> row.getBigDecimal(column).longValueExact();
                 case TIMESTAMP -> micros(localTime(row, column));
-                case INSTANT -> micros(row.getObject(column, OffsetDateTime.class)
-                        .withOffsetSameInstant(ZoneOffset.UTC)
-                        .toLocalDateTime());
+                case INSTANT ->
+                    micros(row.getObject(column, OffsetDateTime.class)
+                            .withOffsetSameInstant(ZoneOffset.UTC)
+                            .toLocalDateTime());
             };
         } catch (ArithmeticException e) {
             throw new SQLException(

@@ -13,8 +13,7 @@ import java.util.List;
 final class OpenTransactions {
 
     /** A prepared transaction has no process, and autovacuum has no user. */
-    private static final String OF_THIS_DATABASE =
-            """
+    private static final String OF_THIS_DATABASE = """
             WITH locks AS (SELECT * FROM pg_locks),
               tables AS (SELECT relation FROM locks WHERE pid = pg_backend_pid())
             SELECT DISTINCT l.virtualtransaction FROM locks l LEFT JOIN pg_stat_activity a ON a.pid = l.pid
@@ -25,8 +24,7 @@ final class OpenTransactions {
      * The tables of the query are those that this transaction has locked by running it, also through views. A writer may take a number
      * long before it inserts the row, so sequences count too, unless they belong to another table.
      */
-    private static final String MAY_HOLD_NUMBERS =
-            """
+    private static final String MAY_HOLD_NUMBERS = """
             AND l.mode = 'RowExclusiveLock' AND (l.relation IN (TABLE tables) OR EXISTS (
               SELECT FROM pg_class s
                 LEFT JOIN pg_depend d ON d.classid = 'pg_class'::regclass AND d.objid = s.oid AND d.deptype IN ('a', 'i')

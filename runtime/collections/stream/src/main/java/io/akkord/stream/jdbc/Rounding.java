@@ -36,9 +36,8 @@ final class Rounding {
     private static boolean roundsTime(TargetColumn column, long nanos) {
         return switch (column.type()) {
             case Types.DATE -> nanos != 0;
-            case Types.TIME, Types.TIME_WITH_TIMEZONE, Types.TIMESTAMP, Types.TIMESTAMP_WITH_TIMEZONE -> nanos
-                            % (long) Math.pow(10, 9 - Math.min(9, column.scale()))
-                    != 0;
+            case Types.TIME, Types.TIME_WITH_TIMEZONE, Types.TIMESTAMP, Types.TIMESTAMP_WITH_TIMEZONE ->
+                nanos % (long) Math.pow(10, 9 - Math.min(9, column.scale())) != 0;
             default -> false;
         };
     }

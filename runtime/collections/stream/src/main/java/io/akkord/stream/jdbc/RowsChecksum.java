@@ -40,14 +40,14 @@ final class RowsChecksum {
     /** An expression for the growing column whose square does not overflow. */
     private static Optional<String> exactNumber(TablePoll poll) {
         boolean isNumber = poll.scale() == OffsetType.NUMBER;
-        String pattern =
-                switch (poll.dialect()) {
-                    case POSTGRESQL -> isNumber ? "%s::numeric" : "(extract(epoch FROM %s) * 1000000)::bigint::numeric";
-                    case MYSQL -> isNumber
-                            ? "CAST(%s AS DECIMAL(20))"
-                            : "CAST(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', %s) AS DECIMAL(20))";
-                    default -> "";
-                };
+        String pattern = switch (poll.dialect()) {
+            case POSTGRESQL -> isNumber ? "%s::numeric" : "(extract(epoch FROM %s) * 1000000)::bigint::numeric";
+            case MYSQL ->
+                isNumber
+                        ? "CAST(%s AS DECIMAL(20))"
+                        : "CAST(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', %s) AS DECIMAL(20))";
+            default -> "";
+        };
         return pattern.isEmpty() ? Optional.empty() : Optional.of(pattern.formatted(poll.column()));
     }
 

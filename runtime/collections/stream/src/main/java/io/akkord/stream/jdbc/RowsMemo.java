@@ -21,7 +21,11 @@ record RowsMemo(OffsetType scale, Counted planned, Horizon horizon, Audit audit,
      *
      * @param sum is their {@link RowsChecksum}. It is empty without rows, and for those that were last counted below cluster version 4
      */
-    record Counted(long from, long to, long rows, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> sum) {
+    record Counted(
+            long from,
+            long to,
+            long rows,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> sum) {
 
         Counted(long from, long to, long rows) {
             this(from, to, rows, Optional.empty());

@@ -23,8 +23,7 @@ record UpsertSql(Dialect dialect, String table, List<String> key, List<String> r
     /** @param parameters names the column of each parameter */
     record Command(String sql, List<String> parameters) {}
 
-    private static final String POSTGRESQL_INDEXES =
-            """
+    private static final String POSTGRESQL_INDEXES = """
             SELECT i.indexrelid AS key_name, a.attname AS column_name, NULL AS sub_part
             FROM pg_index i JOIN pg_class t ON t.oid = i.indrelid
               JOIN pg_attribute a ON a.attrelid = t.oid AND a.attnum = ANY (i.indkey[0:i.indnkeyatts - 1])
@@ -37,12 +36,11 @@ record UpsertSql(Dialect dialect, String table, List<String> key, List<String> r
     }
 
     Command insertIfAbsent() {
-        String from =
-                switch (dialect) {
-                    case MYSQL -> " FROM DUAL";
-                    case HSQLDB -> " FROM (VALUES (0))";
-                    default -> "";
-                };
+        String from = switch (dialect) {
+            case MYSQL -> " FROM DUAL";
+            case HSQLDB -> " FROM (VALUES (0))";
+            default -> "";
+        };
         // The hint usually keeps MariaDB's driver from using its bulk protocol, in which the server refuses this
         // statement.
         return new Command(

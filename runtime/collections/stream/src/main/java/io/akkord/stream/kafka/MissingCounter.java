@@ -127,9 +127,10 @@ record MissingCounter(TopicAdmin admin, TopicAdmin.Description topic, OutgoingBa
         return switch (choice) {
             case "skip" -> OptionalInt.of(batch.size());
             case "write" -> OptionalInt.of(0);
-            default -> choice.matches("\\d{1,9}") && Integer.parseInt(choice) <= batch.size()
-                    ? OptionalInt.of(Integer.parseInt(choice))
-                    : OptionalInt.empty();
+            default ->
+                choice.matches("\\d{1,9}") && Integer.parseInt(choice) <= batch.size()
+                        ? OptionalInt.of(Integer.parseInt(choice))
+                        : OptionalInt.empty();
         };
     }
 

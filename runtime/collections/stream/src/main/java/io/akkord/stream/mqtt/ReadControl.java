@@ -39,12 +39,13 @@ final class ReadControl {
 
     /** Discards all further input, which stays unacknowledged. The library would log an error for each reused id. */
     void discardTheRest() {
-        channel().ifPresent(open -> open.pipeline().addFirst(new SimpleChannelInboundHandler<Object>() {
-            @Override
-            protected void channelRead0(ChannelHandlerContext context, Object bytes) {
-                // The superclass releases the buffer.
-            }
-        }));
+        channel()
+                .ifPresent(open -> open.pipeline().addFirst(new SimpleChannelInboundHandler<Object>() {
+                    @Override
+                    protected void channelRead0(ChannelHandlerContext context, Object bytes) {
+                        // The superclass releases the buffer.
+                    }
+                }));
     }
 
     /** The library's API does not offer it. */

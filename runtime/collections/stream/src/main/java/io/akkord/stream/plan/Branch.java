@@ -13,8 +13,9 @@ public record Branch(Head head, List<Step> steps) {
     /** Whether it can carry several results of one window, of which each replaces the earlier ones. */
     public boolean repeatsResults() {
         return head instanceof Head.Operate keyed
-                && keyed.operator().repeatsResults(keyed.inputs().stream().anyMatch(input -> input.branch()
-                        .repeatsResults()));
+                && keyed.operator()
+                        .repeatsResults(keyed.inputs().stream()
+                                .anyMatch(input -> input.branch().repeatsResults()));
     }
 
     /** Whether its records stem from such results, even through a function that may have dealt with them. */

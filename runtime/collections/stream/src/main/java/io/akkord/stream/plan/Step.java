@@ -57,8 +57,9 @@ public sealed interface Step {
             Operation1<Object, Object> key = function.get();
             Map<?, ?> rows = Objects.requireNonNull(tables.get(table));
             return record -> next.accept(new Pair<>(
-                    record, Optional.ofNullable(rows.get(key.apply(record))).map(row -> TaskCodec.current()
-                            .copy(row))));
+                    record,
+                    Optional.ofNullable(rows.get(key.apply(record)))
+                            .map(row -> TaskCodec.current().copy(row))));
         }
     }
 }

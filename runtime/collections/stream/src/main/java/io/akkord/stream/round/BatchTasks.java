@@ -234,9 +234,9 @@ final class BatchTasks {
     private void add(Task<BatchPlan> planned, Operation3<Offsets, BatchPlan, List<Intake>, Intake> summary) {
         Task<BatchPlan> plan = recorded(planned, RoundKeys.PLAN + step);
         Stages stages = new Stages();
-        readers.forEach(
-                (stage, reader) -> stages.add(stage, index -> Task.combine(reader, plan, Task.literal(index), tables)
-                        .withRetry(Retries.OUTSIDE)));
+        readers.forEach((stage, reader) -> stages.add(
+                stage,
+                index -> Task.combine(reader, plan, Task.literal(index), tables).withRetry(Retries.OUTSIDE)));
         Task<Intake> intake = recorded(
                 Task.combine(summary, offsets, plan, stages.<Intake>parts(readers.keySet(), Routing.OUTCOME)),
                 RoundKeys.INTAKE + step);

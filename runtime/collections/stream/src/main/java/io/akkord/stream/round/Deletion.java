@@ -44,8 +44,9 @@ public final class Deletion {
         Optional<Remains> remains =
                 calls.change("the remains", series -> checkpoint(series).map(Remains::of));
         remains.flatMap(Remains::flush).ifPresent(this::flush);
-        calls.run("the deletion", series -> series.rounds()
-                .forEach(round -> series.session().delete(round.id())));
+        calls.run(
+                "the deletion",
+                series -> series.rounds().forEach(round -> series.session().delete(round.id())));
         remains.map(Remains::folders).ifPresent(this::deleteFiles);
     }
 

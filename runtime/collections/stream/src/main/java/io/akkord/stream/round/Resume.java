@@ -13,8 +13,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Takes a stream over with its stored job. It runs on a worker, so the caller needs none of the program's classes. */
-public record Resume(String stream, boolean acceptsLosses, Optional<Instant> rewindTo, @Added Optional<String> skip)
-        implements Operation1<Job, Optional<String>> {
+public record Resume(
+        String stream,
+        boolean acceptsLosses,
+        Optional<Instant> rewindTo,
+        @Added Optional<String> skip) implements Operation1<Job, Optional<String>> {
 
     /** Returns the id of the round that records a rewind. */
     @Override

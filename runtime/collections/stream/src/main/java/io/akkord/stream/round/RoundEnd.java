@@ -25,8 +25,12 @@ import java.util.Optional;
  * @param takeover see {@link RoundGraph#takeover}; it is empty below cluster version 4
  */
 public record RoundEnd(
-        String stream, long number, Cadence cadence, RoundStart start, int cleaned, @Added Optional<Long> takeover)
-        implements Operation4<Job, Checkpoint, Offsets, Instant, Boolean> {
+        String stream,
+        long number,
+        Cadence cadence,
+        RoundStart start,
+        int cleaned,
+        @Added Optional<Long> takeover) implements Operation4<Job, Checkpoint, Offsets, Instant, Boolean> {
 
     /** Returns whether another round follows. If its name is taken, a program has taken the stream over. */
     @Override

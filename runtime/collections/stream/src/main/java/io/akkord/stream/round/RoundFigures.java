@@ -36,12 +36,11 @@ public record RoundFigures(long read, long millis) implements Operation2<Checkpo
                 .map(SourceState::watermark)
                 .reduce(Watermark::min)
                 .flatMap(lowest -> (lowest.isEnd() ? Watermark.before(lowest.latest()) : lowest).instant());
-        StreamFigures.State state =
-                switch (checkpoint.receipt().phase()) {
-                    case RUNNING, BEHIND, UNDELIVERED, REJECTED -> StreamFigures.State.RUNNING;
-                    case STOPPED -> StreamFigures.State.PAUSED;
-                    case ENDED -> StreamFigures.State.ENDED;
-                };
+        StreamFigures.State state = switch (checkpoint.receipt().phase()) {
+            case RUNNING, BEHIND, UNDELIVERED, REJECTED -> StreamFigures.State.RUNNING;
+            case STOPPED -> StreamFigures.State.PAUSED;
+            case ENDED -> StreamFigures.State.ENDED;
+        };
         double rate = (offsets.read() - read) * 1e3 / Math.max(1, now - millis);
         return new StreamFigures(
                 offsets.read() - checkpoint.outbox().undelivered(),
@@ -84,8 +83,10 @@ public record RoundFigures(long read, long millis) implements Operation2<Checkpo
      * @param tables the names of the stream's lookup tables
      * @param job is empty below cluster version 4, as is the number of the {@linkplain RoundGraph#takeover takeover}
      */
-    public record Details(List<String> tables, @Added Optional<Job> job, @Added Optional<Long> takeover)
-            implements Operation2<Checkpoint, Offsets, Map<String, Object>> {
+    public record Details(
+            List<String> tables,
+            @Added Optional<Job> job,
+            @Added Optional<Long> takeover) implements Operation2<Checkpoint, Offsets, Map<String, Object>> {
         @Override
         public Map<String, Object> apply(Checkpoint checkpoint, Offsets offsets) {
             List<String> waits = new ArrayList<>();

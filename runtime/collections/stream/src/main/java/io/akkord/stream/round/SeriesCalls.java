@@ -188,8 +188,9 @@ public record SeriesCalls(Series series) {
     }
 
     private String roundWithJob() {
-        return observe("the program", direct -> direct.look(rounds -> Resume.withJob(direct, rounds))
-                .value());
+        return observe(
+                "the program",
+                direct -> direct.look(rounds -> Resume.withJob(direct, rounds)).value());
     }
 
     private static String uniqueSuffix() {

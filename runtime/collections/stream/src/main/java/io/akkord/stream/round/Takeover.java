@@ -200,8 +200,8 @@ public final class Takeover {
     }
 
     private Graph rewound(Instant time, long number) {
-        Recovery now = series.look(
-                        rounds -> Recovery.of(series.recent(rounds)).or(() -> new LegacyStream(series, rounds)
+        Recovery now = series.look(rounds -> Recovery.of(series.recent(rounds))
+                        .or(() -> new LegacyStream(series, rounds)
                                 .withoutState(pipeline.orElseThrow(Resume::needsProgram))))
                 .orElseThrow(
                         () -> new StreamException("it has nothing to rewind, as no round has completed; delete it"));

@@ -32,8 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What a user of Confluent's serializers expects of names, contexts and settings. */
 class RegistrySettingsTest {
 
-    private static final String PAID =
-            """
+    private static final String PAID = """
             {"type": "record", "name": "Paid", "fields": [{"name": "user_id", "type": "long"}]}""";
     private static final String LATEST = "auto.register.schemas=false\nuse.latest.version=true\n";
     private static final byte[] SEVEN = {0, 0, 0, 0, 1, 14};

@@ -33,19 +33,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 public class SchemaRegistryTest {
 
-    private static final String USER =
-            """
+    private static final String USER = """
             {"type": "record", "name": "User", "fields": [{"name": "name", "type": "string"}]}""";
-    private static final String ORDER =
-            """
+    private static final String ORDER = """
             {"type": "record", "name": "Order", "fields": [
               {"name": "buyers", "type": {"type": "array", "items": %s}},
               {"name": "time", "type": ["null", {"type": "long", "logicalType": "timestamp-millis"}]},
               {"name": "price", "type": {"type": "bytes", "logicalType": "decimal", "precision": 9, "scale": 2}},
               {"name": "counts", "type": {"type": "map", "values": "int"}},
               {"name": "size", "type": {"type": "enum", "name": "Size", "symbols": ["LARGE", "SMALL"]}},
-              {"name": "note", "type": "string", "default": ""}]}"""
-                    .formatted(USER);
+              {"name": "note", "type": "string", "default": ""}]}""".formatted(USER);
     private static final byte[] ADA = hex("00 00000001 06 616461");
 
     enum Size {
@@ -196,12 +193,7 @@ public class SchemaRegistryTest {
 
     @Test
     void aProtobufSchemaMayBeSourceText() throws IOException {
-        mock.add(
-                Map.of(
-                        "schemaType",
-                        "PROTOBUF",
-                        "schema",
-                        """
+        mock.add(Map.of("schemaType", "PROTOBUF", "schema", """
                 option java_package = "message A {"; // message B {
                 enum Kind { NONE = 0; }
                 message BytesValue { bytes value = 1; }

@@ -31,8 +31,7 @@ final class Engine implements AutoCloseable {
      * The setup that leaves only those optimizers that are right whatever rows the tables have, since a planner is shown none. The
      * others have their turn in each task. The depth limit is DuckDB's default, with room for the planner's own subqueries.
      */
-    static final String PLANNING =
-            """
+    static final String PLANNING = """
         SET GLOBAL max_expression_depth = 1020;
         SET VARIABLE unwanted = (SELECT string_agg(name) FROM duckdb_optimizers() WHERE name NOT IN (
           'expression_rewriter', 'filter_pullup', 'filter_pushdown', 'cte_inlining', 'cte_filter_pusher', 'deliminator', 'join_order',

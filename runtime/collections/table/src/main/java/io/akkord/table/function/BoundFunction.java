@@ -147,8 +147,8 @@ final class BoundFunction {
         return switch (arguments.length) {
             case 1 -> ((Operation1<Object, ?>) function).apply(arguments[0]);
             case 2 -> ((Operation2<Object, Object, ?>) function).apply(arguments[0], arguments[1]);
-            default -> ((Operation3<Object, Object, Object, ?>) function)
-                    .apply(arguments[0], arguments[1], arguments[2]);
+            default ->
+                ((Operation3<Object, Object, Object, ?>) function).apply(arguments[0], arguments[1], arguments[2]);
         };
     }
 }

@@ -67,20 +67,23 @@ record Filters(Dialect dialect, Scope scope, Map<Field, Column> columns, boolean
             case "CONJUNCTION_AND" -> Filter.and(children.stream().map(this::of).toList());
             case "CONJUNCTION_OR" -> Filter.or(children.stream().map(this::of).toList());
             case "COMPARE_IN" -> compare(children.get(0), Operator.EQUAL, children.subList(1, children.size()));
-            case "COMPARE_BETWEEN" -> Filter.and(List.of(
-                    compare(condition.path("input"), Operator.AT_LEAST, List.of(condition.path("lower"))),
-                    compare(condition.path("input"), Operator.AT_MOST, List.of(condition.path("upper")))));
-            case "OPERATOR_IS_NULL", "OPERATOR_IS_NOT_NULL" -> column(children.get(0))
-                    .<Filter>map(column -> new Filter.NullTest(column, type.equals("OPERATOR_IS_NULL")))
-                    .orElse(Filter.ALL);
+            case "COMPARE_BETWEEN" ->
+                Filter.and(List.of(
+                        compare(condition.path("input"), Operator.AT_LEAST, List.of(condition.path("lower"))),
+                        compare(condition.path("input"), Operator.AT_MOST, List.of(condition.path("upper")))));
+            case "OPERATOR_IS_NULL", "OPERATOR_IS_NOT_NULL" ->
+                column(children.get(0))
+                        .<Filter>map(column -> new Filter.NullTest(column, type.equals("OPERATOR_IS_NULL")))
+                        .orElse(Filter.ALL);
             case "COLUMN_REF" -> flag(condition, BigDecimal.ONE);
             case "OPERATOR_NOT" -> flag(children.get(0), BigDecimal.ZERO);
-            default -> Set.of("prefix", "starts_with").contains(Trees.function(condition))
-                    ? compare(
-                            Trees.arguments(condition).get(0),
-                            Operator.STARTS_WITH,
-                            Trees.arguments(condition).subList(1, 2))
-                    : Filter.ALL;
+            default ->
+                Set.of("prefix", "starts_with").contains(Trees.function(condition))
+                        ? compare(
+                                Trees.arguments(condition).get(0),
+                                Operator.STARTS_WITH,
+                                Trees.arguments(condition).subList(1, 2))
+                        : Filter.ALL;
         };
     }
 
@@ -121,9 +124,10 @@ record Filters(Dialect dialect, Scope scope, Map<Field, Column> columns, boolean
         }
         Value nextDay = value.plus(BigDecimal.valueOf(Value.SECONDS_A_DAY));
         return switch (operator) {
-            case EQUAL -> Filter.and(List.of(
-                    new Filter.Comparison(column, Operator.AT_LEAST, value),
-                    new Filter.Comparison(column, Operator.LESS, nextDay)));
+            case EQUAL ->
+                Filter.and(List.of(
+                        new Filter.Comparison(column, Operator.AT_LEAST, value),
+                        new Filter.Comparison(column, Operator.LESS, nextDay)));
             case LESS, AT_LEAST -> new Filter.Comparison(column, operator, value);
             case AT_MOST -> new Filter.Comparison(column, Operator.LESS, nextDay);
             case GREATER -> new Filter.Comparison(column, Operator.AT_LEAST, nextDay);

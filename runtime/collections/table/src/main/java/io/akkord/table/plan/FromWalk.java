@@ -45,17 +45,17 @@ record FromWalk(QueryWalk query, Scope scope) {
 
     private Fragment walk(JsonNode table, Set<JsonNode> needed, boolean needsOrder, Map<Integer, Long> limits) {
         NotDistributable.when(table.hasNonNull("sample"), "a sample within a join");
-        Fragment all =
-                switch (Trees.type(table)) {
-                    case "JOIN" -> join(table, needed);
-                    case "SUBQUERY" -> named(columns(table), subquery(table.at("/subquery/node"), needsOrder, limits));
-                    case "BASE_TABLE" -> scan(table, commonTable(table), needed);
-                    case "TABLE_FUNCTION" -> query.storedTable(table)
-                            .map(stored -> scan(table, stored, needed))
-                            .orElseGet(() -> function(table));
-                    case "EMPTY" -> Fragment.constant(Expression.around("(SELECT true)", List.of()), List.of(), 1);
-                    default -> throw new NotDistributable(Trees.type(table));
-                };
+        Fragment all = switch (Trees.type(table)) {
+            case "JOIN" -> join(table, needed);
+            case "SUBQUERY" -> named(columns(table), subquery(table.at("/subquery/node"), needsOrder, limits));
+            case "BASE_TABLE" -> scan(table, commonTable(table), needed);
+            case "TABLE_FUNCTION" ->
+                query.storedTable(table)
+                        .map(stored -> scan(table, stored, needed))
+                        .orElseGet(() -> function(table));
+            case "EMPTY" -> Fragment.constant(Expression.around("(SELECT true)", List.of()), List.of(), 1);
+            default -> throw new NotDistributable(Trees.type(table));
+        };
         return all.keep(
                 all.fields().stream().filter(scope.fields(needed)::contains).toList());
     }

@@ -53,7 +53,10 @@ public final class Planner {
      *
      * @param adaptation empty if the plan is final
      */
-    public record Answer(Plan plan, List<TableSource.Listing> listings, @Added Optional<Adaptation> adaptation) {
+    public record Answer(
+            Plan plan,
+            List<TableSource.Listing> listings,
+            @Added Optional<Adaptation> adaptation) {
         public Answer(Plan plan, List<TableSource.Listing> listings) {
             this(plan, listings, Optional.empty());
         }
@@ -138,7 +141,8 @@ public final class Planner {
                 plan = planner.planUnlessListingsChange(sources);
             } while (plan.isEmpty());
             IntStream unaffected = UnknownColumns.unused(
-                            sources.current(), probed -> new Planner(request, workspace, Measurements.never())
+                            sources.current(),
+                            probed -> new Planner(request, workspace, Measurements.never())
                                     .plan(Adaptation.Source.of(probed)))
                     .map(listing -> request.definitions().indexOf(new Definition.Listed(listing)));
             return new Answer(

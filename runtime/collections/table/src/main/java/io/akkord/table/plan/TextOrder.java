@@ -109,15 +109,12 @@ final class TextOrder {
             refuseOrder(table.path("condition"));
             return;
         }
-        Map<Integer, String> mixed =
-                switch (Trees.type(table)) {
-                    case "SUBQUERY" -> walk(table.at("/subquery/node"));
-                    case "BASE_TABLE" -> ofCommonTables.getOrDefault(
-                            table.path("table_name").asText(), Map.of());
-                    default -> standIns.find(table.path("function"))
-                            .map(this::mixedIn)
-                            .orElse(Map.of());
-                };
+        Map<Integer, String> mixed = switch (Trees.type(table)) {
+            case "SUBQUERY" -> walk(table.at("/subquery/node"));
+            case "BASE_TABLE" ->
+                ofCommonTables.getOrDefault(table.path("table_name").asText(), Map.of());
+            default -> standIns.find(table.path("function")).map(this::mixedIn).orElse(Map.of());
+        };
         mixed.forEach((place, why) -> byColumn.put(
                 Trees.column(
                         table.path("alias").asText(),
@@ -165,9 +162,11 @@ final class TextOrder {
                 Trees.elements(node.path("orders")).map(order -> order.path("expression")),
                 ORDERING_FUNCTION.matcher(function).matches()
                         ? operands(node)
-                        : operands(node).skip(1).filter(any -> ORDERING_BY_LATER_ARGUMENT
-                                .matcher(function)
-                                .matches()));
+                        : operands(node)
+                                .skip(1)
+                                .filter(any -> ORDERING_BY_LATER_ARGUMENT
+                                        .matcher(function)
+                                        .matches()));
     }
 
     private static Stream<JsonNode> operands(JsonNode call) {

@@ -51,8 +51,9 @@ final class WindowSyntax {
             case AGGREGATE -> Trees.type(window).equals("WINDOW_AGGREGATE");
             case DISTINCT -> window.path("distinct").asBoolean();
             case IGNORES_NULLS -> window.path("ignore_nulls").asBoolean();
-            case IRREGULAR -> !window.path("arg_orders").isEmpty()
-                    || !window.path("exclude_clause").asText().equals("NO_OTHER");
+            case IRREGULAR ->
+                !window.path("arg_orders").isEmpty()
+                        || !window.path("exclude_clause").asText().equals("NO_OTHER");
         };
     }
 
@@ -61,12 +62,13 @@ final class WindowSyntax {
         Bound other = new Bound(Reach.OTHER, 0);
         return switch (kind) {
             case "UNBOUNDED_PRECEDING", "UNBOUNDED_FOLLOWING" -> new Bound(Reach.UNBOUNDED, 0);
-            case "CURRENT_ROW_RANGE", "CURRENT_ROW_GROUPS" -> new Bound(
-                    window.path("orders").isEmpty() ? Reach.UNBOUNDED : Reach.PEERS, 0);
+            case "CURRENT_ROW_RANGE", "CURRENT_ROW_GROUPS" ->
+                new Bound(window.path("orders").isEmpty() ? Reach.UNBOUNDED : Reach.PEERS, 0);
             case "CURRENT_ROW_ROWS" -> new Bound(Reach.ROWS, 0);
-            case "EXPR_PRECEDING_ROWS", "EXPR_FOLLOWING_ROWS" -> Trees.number(window.path(side + "_expr"))
-                    .map(rows -> new Bound(Reach.ROWS, kind.contains("PRECEDING") ? -rows : rows))
-                    .orElse(other);
+            case "EXPR_PRECEDING_ROWS", "EXPR_FOLLOWING_ROWS" ->
+                Trees.number(window.path(side + "_expr"))
+                        .map(rows -> new Bound(Reach.ROWS, kind.contains("PRECEDING") ? -rows : rows))
+                        .orElse(other);
             default -> other;
         };
     }
@@ -75,14 +77,12 @@ final class WindowSyntax {
     static Map<Integer, Long> limits(JsonNode condition, List<JsonNode> columns) {
         Map<Integer, Long> limits = new TreeMap<>();
         for (JsonNode term : Trees.conjuncts(condition)) {
-            List<String> sides =
-                    switch (Trees.type(term)) {
-                        case "COMPARE_EQUAL", "COMPARE_LESSTHAN", "COMPARE_LESSTHANOREQUALTO" -> List.of(
-                                "left", "right");
-                        case "COMPARE_GREATERTHAN", "COMPARE_GREATERTHANOREQUALTO" -> List.of("right", "left");
-                        case "COMPARE_BETWEEN" -> List.of("input", "upper");
-                        default -> List.of();
-                    };
+            List<String> sides = switch (Trees.type(term)) {
+                case "COMPARE_EQUAL", "COMPARE_LESSTHAN", "COMPARE_LESSTHANOREQUALTO" -> List.of("left", "right");
+                case "COMPARE_GREATERTHAN", "COMPARE_GREATERTHANOREQUALTO" -> List.of("right", "left");
+                case "COMPARE_BETWEEN" -> List.of("input", "upper");
+                default -> List.of();
+            };
             int column = sides.isEmpty() ? -1 : columns.indexOf(Trees.withoutAlias(term.path(sides.get(0))));
             if (column >= 0) {
                 Trees.number(term.path(sides.get(1))).ifPresent(limit -> limits.merge(column, limit, Math::min));

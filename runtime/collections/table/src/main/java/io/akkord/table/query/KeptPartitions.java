@@ -40,10 +40,13 @@ public record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> exten
     /** Kept as long as any graph that has ended, so nothing stays for good of a program that dies. */
     public static <R> KeptPartitions<R> temporary(Runner runner, Query query, Output<R, List<Extent>> output) {
         String name = nameOf(runner);
-        return awaited(runner, GraphId.of(name), () -> runner.labels()
-                .running()
-                .during(() -> runner.session().submit(name, query.run(output)))
-                .await());
+        return awaited(
+                runner,
+                GraphId.of(name),
+                () -> runner.labels()
+                        .running()
+                        .during(() -> runner.session().submit(name, query.run(output)))
+                        .await());
     }
 
     private static String nameOf(Runner runner) {

@@ -88,9 +88,10 @@ final class MeasuredGraph {
     private IntFunction<Task<List<Object>>> pieces(Plan plan, Input input) {
         Origin origin = input.origin();
         return switch (input.share()) {
-            case PARTITION -> reader -> Task.gather(input.partitionsOf(reader)
-                    .mapToObj(number -> partition(origin, number))
-                    .toList());
+            case PARTITION ->
+                reader -> Task.gather(input.partitionsOf(reader)
+                        .mapToObj(number -> partition(origin, number))
+                        .toList());
             case BUCKET -> buckets(input, plan.stages().get(origin.index()).buckets());
             case ALL -> {
                 Task<List<Object>> all = Task.gather(IntStream.range(0, origin.partitions())

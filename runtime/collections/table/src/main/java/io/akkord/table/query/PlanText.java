@@ -57,14 +57,11 @@ record PlanText(
 
     private String input(Input input) {
         Origin origin = input.origin();
-        String share =
-                switch (input.share()) {
-                    case PARTITION -> input.slices().isEmpty() ? "a partition" : "one or more partitions";
-                    case BUCKET -> input.slices()
-                            .map(slices -> share(slices, origin))
-                            .orElse("a bucket");
-                    case ALL -> "all";
-                };
+        String share = switch (input.share()) {
+            case PARTITION -> input.slices().isEmpty() ? "a partition" : "one or more partitions";
+            case BUCKET -> input.slices().map(slices -> share(slices, origin)).orElse("a bucket");
+            case ALL -> "all";
+        };
         String name = origin.isStage()
                 ? "stage " + (origin.index() + 1)
                 : Objects.requireNonNull(leaves.get(origin.index())).facts().label();

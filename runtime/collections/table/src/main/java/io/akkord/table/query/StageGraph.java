@@ -60,8 +60,10 @@ final class StageGraph {
         return settled(
                 stage,
                 lossless instanceof Lossless
-                        ? task -> newest.apply(task).before(ClusterFeature.TABLE_SHUFFLE, () -> calls(stage, sink)
-                                .apply(task))
+                        ? task -> newest.apply(task)
+                                .before(
+                                        ClusterFeature.TABLE_SHUFFLE,
+                                        () -> calls(stage, sink).apply(task))
                         : newest);
     }
 
@@ -110,9 +112,10 @@ final class StageGraph {
         }
         int reader = task - input.firstReader();
         return switch (input.share()) {
-            case PARTITION -> Task.gather(input.partitionsOf(reader)
-                    .mapToObj(partitions(input.origin())::get)
-                    .toList());
+            case PARTITION ->
+                Task.gather(input.partitionsOf(reader)
+                        .mapToObj(partitions(input.origin())::get)
+                        .toList());
             case BUCKET -> buckets.get(input.origin().index()).get(reader);
             case ALL -> Task.gather(partitions(input.origin()));
         };

@@ -46,13 +46,18 @@ public final class ToEngine {
         } else {
             switch (type.kind()) {
                 case SCALAR -> quote(scalar(value, type), out);
-                case LIST, TUPLE -> enclose(
-                        "[]",
-                        ordered(value, JavaTypes.elements(value)),
-                        out,
-                        element -> json(element, type.child(0), out));
-                case MAP -> enclose(
-                        "{}", ordered(value, ((Map<?, ?>) value).entrySet()), out, entry -> entry(entry, type, out));
+                case LIST, TUPLE ->
+                    enclose(
+                            "[]",
+                            ordered(value, JavaTypes.elements(value)),
+                            out,
+                            element -> json(element, type.child(0), out));
+                case MAP ->
+                    enclose(
+                            "{}",
+                            ordered(value, ((Map<?, ?>) value).entrySet()),
+                            out,
+                            entry -> entry(entry, type, out));
                 case STRUCT -> struct(value, type, out);
             }
         }

@@ -54,10 +54,12 @@ final class Oracle implements AutoCloseable {
         @Override
         public List<String> take(Workspace workspace, String select, List<Column> columns, int partition)
                 throws SQLException {
-            String values = Sql.list(columns.size(), i -> (columns.get(i).type().equals("DOUBLE")
-                            ? "printf('%%.9g', #%d * 1.0000001234567 + 0)"
-                            : "#%d::VARCHAR")
-                    .formatted(i + 1));
+            String values = Sql.list(
+                    columns.size(),
+                    i -> (columns.get(i).type().equals("DOUBLE")
+                                    ? "printf('%%.9g', #%d * 1.0000001234567 + 0)"
+                                    : "#%d::VARCHAR")
+                            .formatted(i + 1));
             return workspace.query("SELECT [" + values + "]::VARCHAR FROM (" + select + "\n)", row -> row.getString(1));
         }
     }

@@ -131,8 +131,7 @@ final class RandomQueries {
         return """
             select nullif(hash(i, 1) %% 8, 7)::int a, nullif(hash(i + 1000, 2) %% 9, 8)::bigint b,
               ['a', 'ab', 'c', '', 'é', null][1 + (hash(i + 2000) %% 6)::int] s, (nullif(hash(i + 3000) %% 12, 11) / 2)::decimal(6, 1) d
-            from range(%d, %d) t(i)"""
-                .formatted(seed * 100, seed * 100 + rows);
+            from range(%d, %d) t(i)""".formatted(seed * 100, seed * 100 + rows);
     }
 
     String query(int depth) {

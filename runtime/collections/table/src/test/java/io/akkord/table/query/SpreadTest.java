@@ -24,13 +24,10 @@ class SpreadTest {
     @BeforeAll
     static void makeTable() throws Exception {
         oracle = new Oracle();
-        oracle.addWithStatistics(
-                "sales",
-                """
+        oracle.addWithStatistics("sales", """
                 SELECT i id, nullif(i % 4, 3)::INT g, i * 7919 % 1000 k, nullif(i % 11, 0) n, 'name ' || i % 701 s,
                   (i % 97 / 8)::DECIMAL(9, 3) d, if(i % 50 < 5, ['nan', '-inf', NULL, -0.0::DOUBLE, 0][1 + i % 50], i % 333 - 99) x
-                FROM range(?) t(i)"""
-                        .replace("?", Long.toString(ROWS)));
+                FROM range(?) t(i)""".replace("?", Long.toString(ROWS)));
     }
 
     @AfterAll

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 /** More than the usual ones by {@code -Dfiles=2000}. */
 class RandomFilesTest extends WithFiles {
     private static final List<String> BITS = List.of("a", "é", "😀", " ", ",", ";", "\"", "\"", "\n", "\r\n", "}\n{");
-    private static final String VALUES =
-            """
+    private static final String VALUES = """
             SELECT (hash(i, 1)::HUGEINT - 9223372036854775807)::BIGINT // (10 ** (i % 18))::BIGINT AS whole,
               hash(i, 2) % 1000000 / 100 AS price, hash(i, 3) / 10 ** (i % 40) AS measured,
               DATE '1000-01-01' + (hash(i, 4) % 3000000)::INTEGER AS day,

@@ -52,9 +52,8 @@ final class OperationTable {
             case FOLD -> rowOf(task, folded);
             case GROW -> task.inputs() instanceof FirstParts ? rowOfGrowingFromParts(task) : rowOf(task, growing);
             case METHOD, ANSWER -> intern(encoder.operation(task.operation().orElseThrow(), task.kind()));
-            case GATHER -> task.inputs() instanceof ExchangeProducers
-                    ? intern(OperationSpec.EXCHANGING)
-                    : rowOfGathering();
+            case GATHER ->
+                task.inputs() instanceof ExchangeProducers ? intern(OperationSpec.EXCHANGING) : rowOfGathering();
             case PART -> intern(OperationSpec.TAKING_PART);
             case AWAIT -> intern(OperationSpec.awaiting(task.awaited().orElseThrow()));
             case LITERAL -> intern(OperationSpec.GIVEN);

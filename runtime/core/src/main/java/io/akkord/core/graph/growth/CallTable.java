@@ -45,8 +45,9 @@ public final class CallTable {
 
     int add(CallId id, byte[] segment, CallHeader header, boolean submission) {
         headers.add(header);
-        header.roles().forEach(role -> byRole.computeIfAbsent(role, any -> new BitSet())
-                .set(ids.size()));
+        header.roles()
+                .forEach(role ->
+                        byRole.computeIfAbsent(role, any -> new BitSet()).set(ids.size()));
         segments.add(segment);
         tasks.add(new IntList(1));
         submissions.set(ids.size(), submission);

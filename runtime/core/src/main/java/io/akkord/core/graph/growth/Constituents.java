@@ -22,8 +22,11 @@ final class Constituents {
     /** A task consists of these {@linkplain ValueSource sources} too. */
     void add(int task, long... more) {
         if (isNeeded && more.length > 0) {
-            sources.merge(task, more, (before, added) -> LongStream.concat(Arrays.stream(before), Arrays.stream(added))
-                    .toArray());
+            sources.merge(
+                    task,
+                    more,
+                    (before, added) -> LongStream.concat(Arrays.stream(before), Arrays.stream(added))
+                            .toArray());
         }
     }
 

@@ -63,13 +63,14 @@ public final class FailingWorkers {
 
     /** A partition that moves loses its cached state, so it does so only when a task fails twice on its worker. */
     private void movePartition(int task) {
-        Affinity.of(state.graph().options(task)).ifPresent(partition -> alternatives(task)
-                .filter(other -> !state.retries().failedOn(task).contains(other.worker))
-                .findFirst()
-                .or(() -> alternatives(task)
-                        .filter(other -> other.worker != state.tasks().worker(task))
-                        .findFirst())
-                .ifPresent(other -> graph.get().rebind(partition, other.worker)));
+        Affinity.of(state.graph().options(task))
+                .ifPresent(partition -> alternatives(task)
+                        .filter(other -> !state.retries().failedOn(task).contains(other.worker))
+                        .findFirst()
+                        .or(() -> alternatives(task)
+                                .filter(other -> other.worker != state.tasks().worker(task))
+                                .findFirst())
+                        .ifPresent(other -> graph.get().rebind(partition, other.worker)));
     }
 
     /** Takes completions before they are recorded. */

@@ -61,8 +61,10 @@ final class CheckpointChoice {
     }
 
     private long storeMicros(int task) {
-        long bytes = state.graph().options(task).expectedBytes().orElseGet(() -> state.costs()
-                .bytes(state.graph().operationRow(task), UNKNOWN_BYTES));
+        long bytes = state.graph()
+                .options(task)
+                .expectedBytes()
+                .orElseGet(() -> state.costs().bytes(state.graph().operationRow(task), UNKNOWN_BYTES));
         return FILE_MICROS + (long) (bytes * 1e6 / bytesPerSecond);
     }
 }

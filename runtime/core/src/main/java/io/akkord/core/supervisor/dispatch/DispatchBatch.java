@@ -118,11 +118,10 @@ final class DispatchBatch {
 
     /** A strategy that divides the tasks among all workers can be replayed only if the journal names all of them. */
     private void recordCandidates() {
-        boolean dividesAmongAll =
-                switch (state.options().sharding()) {
-                    case LOCALITY, LEAST_LOADED, HASH -> false;
-                    default -> true;
-                };
+        boolean dividesAmongAll = switch (state.options().sharding()) {
+            case LOCALITY, LEAST_LOADED, HASH -> false;
+            default -> true;
+        };
         if (dividesAmongAll && sessions.used().size() < sessions.all().size()) {
             sessions.all().stream().filter(session -> session.drain == null).forEach(recorder::use);
         }

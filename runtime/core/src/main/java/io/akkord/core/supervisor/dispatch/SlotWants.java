@@ -59,10 +59,12 @@ final class SlotWants {
     /** Returns the candidate with this key, or -1. */
     int candidate(long worker) {
         refresh();
-        return candidates.computeIfAbsent(worker, any -> IntStream.range(0, plan.candidates.count())
-                .filter(each -> key(each) == worker)
-                .findFirst()
-                .orElse(-1));
+        return candidates.computeIfAbsent(
+                worker,
+                any -> IntStream.range(0, plan.candidates.count())
+                        .filter(each -> key(each) == worker)
+                        .findFirst()
+                        .orElse(-1));
     }
 
     private long key(int candidate) {

@@ -41,8 +41,8 @@ final class CarriedResults {
                         graph.scheduler().waits().numberToStore(),
                         graph.id(),
                         new ClientReply.ResultStored(task, graph.state().tasks().digest(task)),
-                        graph.onExternalReply(
-                                answer -> take(answer, held -> held.ifPresent(value -> values.put(task, value)))));
+                        graph.onExternalReply(answer ->
+                                take(answer, held -> held.ifPresent(value -> values.put(task, value)))));
     }
 
     private <T> void take(StoreAnswer<T> answer, Consumer<T> taker) {

@@ -28,9 +28,12 @@ final class WorkerChanges {
         this.graph = graph;
         this.scheduler = graph.scheduler();
         this.access = graph.host().workers();
-        scheduler.balancer().connect(access.loads(), graph.id().value(), () -> graph.host()
-                .self()
-                .tell(new SupervisorMessage.Action(graph::requestDecision)));
+        scheduler
+                .balancer()
+                .connect(
+                        access.loads(),
+                        graph.id().value(),
+                        () -> graph.host().self().tell(new SupervisorMessage.Action(graph::requestDecision)));
     }
 
     /** From now on each change is followed by a decision. */

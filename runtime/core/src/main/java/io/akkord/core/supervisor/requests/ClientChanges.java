@@ -141,9 +141,11 @@ final class ClientChanges {
                     scheduler.interventions().acceptChangedCode(accept.by(), graph.wallMillis()), accept.replyTo());
         } else if (command instanceof GraphCommand.AcceptCode accept) {
             answerAcceptance(
-                    resolutions.computeIfAbsent(accept.request(), isNew -> scheduler
-                            .interventions()
-                            .acceptChangedCode(accept.successors(), accept.by(), graph.wallMillis())),
+                    resolutions.computeIfAbsent(
+                            accept.request(),
+                            isNew -> scheduler
+                                    .interventions()
+                                    .acceptChangedCode(accept.successors(), accept.by(), graph.wallMillis())),
                     accept.replyTo());
         } else if (command instanceof GraphCommand.ResolveDivergence resolve) {
             replies.acknowledgeUnless(
@@ -157,9 +159,11 @@ final class ClientChanges {
                     resolve.replyTo());
         } else if (command instanceof GraphCommand.ReassignGraph reassign) {
             replies.acknowledgeUnless(
-                    new Admission(graph).refusal(reassign).or(() -> scheduler
-                            .interventions()
-                            .reassign(reassign.change(), reassign.by(), graph.wallMillis())),
+                    new Admission(graph)
+                            .refusal(reassign)
+                            .or(() -> scheduler
+                                    .interventions()
+                                    .reassign(reassign.change(), reassign.by(), graph.wallMillis())),
                     reassign.replyTo());
         } else if (command instanceof GraphCommand.DeclareLost lost) {
             replies.acknowledgeUnless(

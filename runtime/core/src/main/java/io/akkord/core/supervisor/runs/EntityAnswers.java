@@ -42,9 +42,10 @@ final class EntityAnswers {
                 .answers()
                 .forEach((call, kept) ->
                         all.add(new Answer(call, NO_TASK, kept, kept.value().stored() != 0)));
-        IntStream.range(0, state.tasks().count()).filter(state.graph()::hasKey).forEach(task -> KeptAnswer.callOf(
-                        state.graph().key(task))
-                .ifPresent(call -> all.add(answerOf(call, task))));
+        IntStream.range(0, state.tasks().count())
+                .filter(state.graph()::hasKey)
+                .forEach(task ->
+                        KeptAnswer.callOf(state.graph().key(task)).ifPresent(call -> all.add(answerOf(call, task))));
         int first = Math.max(0, all.size() - WaitTable.REMEMBERED_SIGNALS);
         this.remembered = Stream.concat(
                         all.subList(0, first).stream().map(Answer::forgotten),

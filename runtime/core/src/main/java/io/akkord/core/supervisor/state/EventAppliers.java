@@ -73,8 +73,10 @@ final class EventAppliers {
         on(GraphEvent.TaskCancelled.class, cancelled -> failures.cancel(cancelled, lineage));
         on(GraphEvent.TasksRevived.class, new RevivalApplier(truth, locations, lineage)::revived);
         on(GraphEvent.TasksRetracted.class, losses::retract);
-        on(ClusterFeature.ALLOCATION, GraphEvent.EffectsRecalled.class, recalled -> Arrays.stream(recalled.tasks())
-                .forEach(truth.retries::recalled));
+        on(
+                ClusterFeature.ALLOCATION,
+                GraphEvent.EffectsRecalled.class,
+                recalled -> Arrays.stream(recalled.tasks()).forEach(truth.retries::recalled));
         on(GraphEvent.ResultsMissing.class, losses::miss);
         on(GraphEvent.ResultsAdopted.class, losses::adopt);
         on(GraphEvent.ExecutingDied.class, truth.deaths::record);
@@ -112,8 +114,10 @@ final class EventAppliers {
                 reset -> truth.reset(reset.call(), reset.request()));
         on(ClusterFeature.CHOICES, GraphEvent.ChoiceMade.class, made -> segments.decide(made.decision()));
         on(ClusterFeature.CHOICES, GraphEvent.TasksSkipped.class, skipped -> failures.skip(skipped.tasks(), lineage));
-        on(ClusterFeature.CLEAN_UP, GraphEvent.CleanUpsRequested.class, wanted -> Arrays.stream(wanted.tasks())
-                .forEach(this::requestCleanUp));
+        on(
+                ClusterFeature.CLEAN_UP,
+                GraphEvent.CleanUpsRequested.class,
+                wanted -> Arrays.stream(wanted.tasks()).forEach(this::requestCleanUp));
         on(
                 ClusterFeature.CHECKED_REPLAY,
                 GraphEvent.CallInterrupted.class,

@@ -19,8 +19,9 @@ final class SnapshotTail {
 
     static void write(PackedWriter out, GraphTruth truth, int version) {
         out.unsigned(truth.code.all().size());
-        truth.code.all().forEach((operation, fingerprint) -> out.unsigned(operation)
-                .fixedLong(fingerprint));
+        truth.code
+                .all()
+                .forEach((operation, fingerprint) -> out.unsigned(operation).fixedLong(fingerprint));
         out.ints(truth.deaths.tasks());
         for (int task : truth.deaths.tasks()) {
             List<DeathsByTask.Death> deaths = truth.deaths.require(task);

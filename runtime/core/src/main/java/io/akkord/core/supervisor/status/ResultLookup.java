@@ -110,9 +110,10 @@ public final class ResultLookup {
             case TaskTable.PLACE_INLINE -> new TaskResult.InJournal(task, tasks.eventNumber(task));
             case TaskTable.PLACE_CHECKPOINT -> new TaskResult.InCheckpoint(task);
             case TaskTable.PLACE_HELD -> new TaskResult.AtWorker(task, tasks.worker(task));
-            default -> tasks.has(task, TaskTable.QUEUED | TaskTable.DISPATCHED)
-                    ? new TaskResult.Pending()
-                    : new TaskResult.Released(task);
+            default ->
+                tasks.has(task, TaskTable.QUEUED | TaskTable.DISPATCHED)
+                        ? new TaskResult.Pending()
+                        : new TaskResult.Released(task);
         };
     }
 

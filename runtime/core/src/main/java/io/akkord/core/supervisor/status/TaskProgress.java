@@ -64,13 +64,12 @@ public final class TaskProgress {
     }
 
     private TaskStatus status(String key, int vertex) {
-        State now =
-                switch (state.halt(vertex)) {
-                    case TaskTable.FAILED -> State.FAILED;
-                    case TaskTable.CANCELLED -> State.CANCELLED;
-                    case TaskTable.BARRED -> State.SKIPPED;
-                    default -> vertex < 0 ? ofLate(vertex) : ofNumbered(vertex);
-                };
+        State now = switch (state.halt(vertex)) {
+            case TaskTable.FAILED -> State.FAILED;
+            case TaskTable.CANCELLED -> State.CANCELLED;
+            case TaskTable.BARRED -> State.SKIPPED;
+            default -> vertex < 0 ? ofLate(vertex) : ofNumbered(vertex);
+        };
         boolean withWorker = now == State.DISPATCHED || now == State.RUNNING;
         return new TaskStatus(
                 key,

@@ -26,9 +26,10 @@ public final class GraphPause {
 
     /** Returns the refusal, if there is one. A graph that is paused stays as it is. */
     public Optional<String> pause(String by, String reason, long wallMillis) {
-        Optional<String> refusal = refusal().or(() -> state.cleanUps()
-                .cancellation()
-                .map(any -> "the graph was cancelled and is cleaning up, which cannot be paused"));
+        Optional<String> refusal = refusal()
+                .or(() -> state.cleanUps()
+                        .cancellation()
+                        .map(any -> "the graph was cancelled and is cleaning up, which cannot be paused"));
         if (refusal.isEmpty() && state.pause().isEmpty()) {
             recorder.record(new GraphEvent.GraphPaused(
                     by, UnicodeText.abbreviate(Redaction.text(reason), TEXT_CHARS, "…"), wallMillis));

@@ -127,12 +127,11 @@ public final class ScheduleRuns {
     public boolean previousIsRunning(long askedMillis) {
         Schedule.Overlap overlap = state.schedule().overlap();
         long[] overlapping = state.schedule().waiting().regularUntil(askedMillis);
-        int kept =
-                switch (overlap) {
-                    case SKIP -> 0;
-                    case BUFFER_ONE, CANCEL_PREVIOUS -> 1;
-                    case ALLOW, BUFFER_ALL -> overlapping.length;
-                };
+        int kept = switch (overlap) {
+            case SKIP -> 0;
+            case BUFFER_ONE, CANCEL_PREVIOUS -> 1;
+            case ALLOW, BUFFER_ALL -> overlapping.length;
+        };
         due.drop(DropCause.OVERLAP, Arrays.copyOf(overlapping, Math.max(0, overlapping.length - kept)));
         return overlap == Schedule.Overlap.CANCEL_PREVIOUS
                 && state.schedule().waiting().mayReplacePrevious();

@@ -96,14 +96,13 @@ final class ReadyQueue {
     }
 
     private boolean before(GraphQueue one, GraphQueue other) {
-        double difference =
-                switch (ordering) {
-                    case FAIR_SHARE -> shares.compare(one, other);
-                    case FIFO -> 0;
-                    case SHORTEST_JOB -> one.meanMicros - other.meanMicros;
-                    case SHORTEST_REMAINING -> Double.compare(remaining(one), remaining(other));
-                    case PRIORITY -> key(other) - key(one);
-                };
+        double difference = switch (ordering) {
+            case FAIR_SHARE -> shares.compare(one, other);
+            case FIFO -> 0;
+            case SHORTEST_JOB -> one.meanMicros - other.meanMicros;
+            case SHORTEST_REMAINING -> Double.compare(remaining(one), remaining(other));
+            case PRIORITY -> key(other) - key(one);
+        };
         return difference == 0 ? one.arrival < other.arrival : difference < 0;
     }
 

@@ -58,8 +58,9 @@ class ChangedCodeTest {
         bench.submit(NONE, new int[] {0});
         bench.join("new");
         saysOther("new", 0xABC, 0, 1);
-        assertThat(message()).hasValueSatisfying(text -> assertThat(text)
-                .contains("A.f", "0000000000000001", "0000000000000abc", "old jar", "--accept-changed"));
+        assertThat(message())
+                .hasValueSatisfying(text -> assertThat(text)
+                        .contains("A.f", "0000000000000001", "0000000000000abc", "old jar", "--accept-changed"));
         bench.now += 3_600_000_000_000L;
         bench.decide();
         assertThat(bench.view().counts().failed())

@@ -35,8 +35,9 @@ class WorkerArrivalsTest {
     void aWorkerThatWasNeverToldOfTheGraphIsGivenTasksWithTheFirstWord() {
         bench.submit(NONE);
         bench.register("a", 1);
-        assertThat(bench.sent("a", ToWorker.OpenGraph.class)).singleElement().satisfies(open -> assertThat(open.anew())
-                .isTrue());
+        assertThat(bench.sent("a", ToWorker.OpenGraph.class))
+                .singleElement()
+                .satisfies(open -> assertThat(open.anew()).isTrue());
         assertThat(bench.sent("a", ToWorker.DefineOperations.class)).hasSize(1);
         assertThat(bench.dispatched("a")).containsExactly(0);
     }
@@ -58,8 +59,9 @@ class WorkerArrivalsTest {
         bench.submit(NONE);
         bench.register("a", 1);
         bench.crash();
-        assertThat(bench.sent("a", ToWorker.OpenGraph.class)).singleElement().satisfies(open -> assertThat(open.anew())
-                .isFalse());
+        assertThat(bench.sent("a", ToWorker.OpenGraph.class))
+                .singleElement()
+                .satisfies(open -> assertThat(open.anew()).isFalse());
         assertThat(bench.dispatched("a")).isEmpty();
         bench.inventory("a", NONE, NONE, NONE);
         assertThat(bench.dispatched("a")).containsExactly(0);

@@ -48,8 +48,9 @@ class CodeCheckTest {
                 });
         assertThat(check.refused(dispatch(0, 1, 2, 4)))
                 .get()
-                .isInstanceOfSatisfying(ToSupervisor.Refused.class, refused -> assertThat(refused.tasks())
-                        .containsExactly(1, 2));
+                .isInstanceOfSatisfying(
+                        ToSupervisor.Refused.class,
+                        refused -> assertThat(refused.tasks()).containsExactly(1, 2));
     }
 
     @Test
@@ -57,8 +58,9 @@ class CodeCheckTest {
         check.compare(0, List.of(operation(1)), new long[] {2});
         assertThat(check.compare(0, List.of(operation(2)), new long[] {2}))
                 .get()
-                .isInstanceOfSatisfying(ToSupervisor.OperationsChanged.class, said -> assertThat(said.operations())
-                        .isEmpty());
+                .isInstanceOfSatisfying(
+                        ToSupervisor.OperationsChanged.class,
+                        said -> assertThat(said.operations()).isEmpty());
         assertThat(check.isChanged(0)).isFalse();
     }
 

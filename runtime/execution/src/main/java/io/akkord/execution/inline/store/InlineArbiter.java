@@ -51,8 +51,9 @@ final class InlineArbiter {
     private void decide() {
         Arbiter.Ruling ruling = arbiter.decide(process.nanos());
         journal.appendCoordination(ruling);
-        ruling.replies().forEach((owner, reply) -> Objects.requireNonNull(addresses.get(owner))
-                .tell(new ClientReply.Coordinated(reply)));
+        ruling.replies()
+                .forEach((owner, reply) ->
+                        Objects.requireNonNull(addresses.get(owner)).tell(new ClientReply.Coordinated(reply)));
         alarm.cancel();
         alarm = arbiter.nextDecision()
                 .map(pause -> process.at(process.wallMillis() + pause.toMillis(), this::decide))

@@ -111,8 +111,10 @@ public final class MemoryJournal {
         if (NameRecord.isDue(graph, endedState, retention, wallMillis)) {
             NameRecord.Draft draft = NameRecord.draft(graph, endedState);
             Map<Integer, byte[]> values = new HashMap<>();
-            draft.wanted().values().forEach(place -> InlineBatch.of(event(graph, place.eventNumber()))
-                    .collect(Set.of(place.task()), values));
+            draft.wanted()
+                    .values()
+                    .forEach(place ->
+                            InlineBatch.of(event(graph, place.eventNumber())).collect(Set.of(place.task()), values));
             names.put(graph, new PrunedName(draft.with(values), new PrunedGraph()));
         }
         histories.remove(graph);

@@ -84,13 +84,13 @@ public final class Converters {
     }
 
     private static UndecodableException missing(Converter.Kind kind, String name) {
-        String remedy =
-                switch (kind) {
-                    case CODEC -> "Put the codec and its entry in " + RegisteredCodecs.FILE + " on the class path";
-                    case LIBRARY -> "Use the same version of Akkord and the same jars on all nodes";
-                    case SERIALIZER -> "Bind the class in akka.actor.serialization-bindings, and put"
-                            + " akka-serialization-jackson on the class path";
-                };
+        String remedy = switch (kind) {
+            case CODEC -> "Put the codec and its entry in " + RegisteredCodecs.FILE + " on the class path";
+            case LIBRARY -> "Use the same version of Akkord and the same jars on all nodes";
+            case SERIALIZER ->
+                "Bind the class in akka.actor.serialization-bindings, and put"
+                        + " akka-serialization-jackson on the class path";
+        };
         return new UndecodableException("a value of class " + name + " was stored with " + kind.words()
                 + ", which this process does not have. " + remedy);
     }

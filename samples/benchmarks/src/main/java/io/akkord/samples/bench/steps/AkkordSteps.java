@@ -39,8 +39,8 @@ public final class AkkordSteps implements Callers.Workflows {
             case ONE_EFFECT -> akkord.compute(name, effect(steps));
             case FLAT_MAP -> akkord.compute(name, chain(steps));
             case STEP_BY_STEP -> akkord.compute(name, Task.call(AkkordSteps::body, steps));
-            case TUTORIAL -> akkord.submit(name, Task.call(AkkordSteps::countdown, steps))
-                    .await();
+            case TUTORIAL ->
+                akkord.submit(name, Task.call(AkkordSteps::countdown, steps)).await();
         };
     }
 

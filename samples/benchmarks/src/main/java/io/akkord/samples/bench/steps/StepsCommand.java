@@ -232,18 +232,20 @@ public final class StepsCommand implements Callable<Integer> {
 
     private void measure(Case chosen, StepRounds turns) {
         switch (chosen) {
-            case PACED -> report(
-                    "paced",
-                    "one-step",
-                    1,
-                    turns.paced(pacedRuns),
-                    (line, sample, dbos) -> line.put("pacedRatioToDbos", sample.median() / dbos.median()));
-            case CONCURRENT -> report(
-                    "concurrent",
-                    "five-steps",
-                    StepRounds.CONCURRENT_STEPS,
-                    turns.concurrent(Duration.ofSeconds(concurrentSeconds), rounds),
-                    this::withRate);
+            case PACED ->
+                report(
+                        "paced",
+                        "one-step",
+                        1,
+                        turns.paced(pacedRuns),
+                        (line, sample, dbos) -> line.put("pacedRatioToDbos", sample.median() / dbos.median()));
+            case CONCURRENT ->
+                report(
+                        "concurrent",
+                        "five-steps",
+                        StepRounds.CONCURRENT_STEPS,
+                        turns.concurrent(Duration.ofSeconds(concurrentSeconds), rounds),
+                        this::withRate);
             case SEQUENTIAL -> {
                 measure("early", earlySeconds, turns);
                 measure("warm", warmSeconds, turns);

@@ -12,8 +12,7 @@ import java.util.UUID;
 final class StepsDatabase implements AutoCloseable {
 
     /** Akkord's settings. The values come from the environment, so no password is in a file or on a command line. */
-    static final String SETTINGS =
-            """
+    static final String SETTINGS = """
             akkord.journal.backend = postgresql
             akkord.journal.postgresql {
               url = ${STEPS_URL}, user = ${STEPS_USER}, password = ${STEPS_PASSWORD}, schema = ${STEPS_SCHEMA}

@@ -34,14 +34,15 @@ record OwnStreams(Path directory) implements Contender {
         Session session = Akkord.local(directory.resolve(to));
         RecordStream<Click> clicks =
                 Streams.in(session).json(Topic.of(servers, from), Click.class, click -> Instant.parse(click.time()));
-        StreamHandle stream =
-                switch (job) {
-                    case SUMS -> clicks.keyBy(Click::user)
-                            .reduce(Windows.tumbling(ClickMaker.WINDOW), Click::cents, Long::sum)
-                            .start(to, Topic.of(servers, to).json(Window::key), OPTIONS);
-                    case CHEAP -> clicks.filter(click -> click.cents() < CHEAP_CENTS)
-                            .start(to, Topic.of(servers, to).json(Click::user), OPTIONS);
-                };
+        StreamHandle stream = switch (job) {
+            case SUMS ->
+                clicks.keyBy(Click::user)
+                        .reduce(Windows.tumbling(ClickMaker.WINDOW), Click::cents, Long::sum)
+                        .start(to, Topic.of(servers, to).json(Window::key), OPTIONS);
+            case CHEAP ->
+                clicks.filter(click -> click.cents() < CHEAP_CENTS)
+                        .start(to, Topic.of(servers, to).json(Click::user), OPTIONS);
+        };
         return new Running() {
             @Override
             public void requireAlive() {

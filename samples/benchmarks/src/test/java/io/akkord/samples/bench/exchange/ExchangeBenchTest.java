@@ -24,7 +24,8 @@ class ExchangeBenchTest {
                 "--json",
                 "--runs-in=" + folder);
         assertThat(code).as(terminal.messages()).isEqualTo(ExitCode.OK);
-        assertThat(terminal.data()).hasSize(2).allSatisfy(line -> assertThat(line)
-                .contains("\"right\":true", "\"width\":17", "\"costRatio\":"));
+        assertThat(terminal.data())
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(line).contains("\"right\":true", "\"width\":17", "\"costRatio\":"));
     }
 }

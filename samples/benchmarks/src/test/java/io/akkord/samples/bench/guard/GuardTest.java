@@ -55,15 +55,12 @@ class GuardTest {
 
     /** A launcher that lacks bench graphs, notes each run, and always gives the same figure. */
     private Build build(String name, int figure) throws IOException {
-        Path script = Files.writeString(
-                folder.resolve(name + ".sh"),
-                """
+        Path script = Files.writeString(folder.resolve(name + ".sh"), """
                 #!/bin/sh
                 if [ "$2" = --help ]; then printf '  merge x\\n  submit x\\n  taskbench x\\n'; exit; fi
                 echo %s >>../order
                 echo '{"tasksPerSecond":%d,"metgMicros":%<d}'
-                """
-                        .formatted(name, figure));
+                """.formatted(name, figure));
         assertThat(script.toFile().setExecutable(true)).isTrue();
         return new Build(Launcher.at(script), folder.resolve(name));
     }

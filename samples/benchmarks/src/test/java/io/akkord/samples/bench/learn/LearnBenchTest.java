@@ -18,9 +18,7 @@ class LearnBenchTest {
 
     @Test
     void aPeerAgreesUnlessItIsMoreAccurateOrFindsMoreRareEvents(@TempDir Path folder) throws IOException {
-        Files.writeString(
-                folder.resolve("learn.py"),
-                """
+        Files.writeString(folder.resolve("learn.py"), """
                 echo '{"system":"oracle","case":"deep-forest","seconds":1,"value":1}'
                 echo '{"system":"coin","case":"rare-boosting","seconds":1,"value":0.6,"recall":1.1}'
                 echo '{"system":"coin","case":"svm","seconds":1,"value":0.6}'

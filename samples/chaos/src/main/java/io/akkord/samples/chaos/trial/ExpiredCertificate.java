@@ -99,8 +99,9 @@ public final class ExpiredCertificate extends Trial {
         awaitHealing();
         CertificateFiles.renew(ending, List.of(), certificates);
         GraphRun third = begin(session, source.next().atOnce());
-        await("all graphs have ended with the new certificate", () -> List.of(first, second, third).stream()
-                .allMatch(run -> run.stage() == GraphRun.Stage.ENDED));
+        await(
+                "all graphs have ended with the new certificate",
+                () -> List.of(first, second, third).stream().allMatch(run -> run.stage() == GraphRun.Stage.ENDED));
     }
 
     @Override

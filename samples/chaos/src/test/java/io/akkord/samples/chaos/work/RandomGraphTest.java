@@ -127,9 +127,12 @@ class RandomGraphTest {
             assertThatThrownBy(() -> handle.result().toCompletableFuture().get())
                     .isInstanceOf(ExecutionException.class)
                     .cause()
-                    .isInstanceOfSatisfying(TaskFailedException.class, failed -> assertThat(failed.getCause())
-                            .satisfies(cause -> assertThat(cause.getClass().getName())
-                                    .isEqualTo(RandomGraph.errorOf(failed.key()))));
+                    .isInstanceOfSatisfying(
+                            TaskFailedException.class,
+                            failed -> assertThat(failed.getCause())
+                                    .satisfies(
+                                            cause -> assertThat(cause.getClass().getName())
+                                                    .isEqualTo(RandomGraph.errorOf(failed.key()))));
         }
     }
 

@@ -35,8 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("release")
 class ChangedCodeClusterTest {
 
-    private static final String PROGRAM =
-            """
+    private static final String PROGRAM = """
             package changing;
 
             import io.akkord.Akkord;

@@ -27,8 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SentCodeClusterTest {
 
     /** Its versions differ only in a class that holds no operation, which no fingerprint would tell. */
-    private static final String PROGRAM =
-            """
+    private static final String PROGRAM = """
             import io.akkord.Akkord;
             import io.akkord.api.*;
             import java.nio.channels.FileChannel;

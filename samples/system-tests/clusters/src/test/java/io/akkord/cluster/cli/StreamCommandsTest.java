@@ -87,8 +87,7 @@ public class StreamCommandsTest {
     public record Total(String user, long cents) {}
 
     /** It adds up the numbers of the range that a file names, and keeps the latest sum in another file. */
-    private static final String PROGRAM =
-            """
+    private static final String PROGRAM = """
             import io.akkord.api.*;
             import io.akkord.stream.*;
             import io.akkord.stream.connect.*;

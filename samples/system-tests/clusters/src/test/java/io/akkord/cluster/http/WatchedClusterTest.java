@@ -267,10 +267,11 @@ class WatchedClusterTest {
         assertThat(ShippedQueries.unknownIn(
                         "sum by (colour) (akord_graphs + akkord_tasks{state=~\"ready|red\"})", served))
                 .containsExactly("akord_graphs", "state=\"red\"", "colour");
-        assertThat(ShippedQueries.all(false)).hasSizeGreaterThan(40).allSatisfy(query -> assertThat(
-                        ShippedQueries.unknownIn(query, served))
-                .as(query)
-                .isEmpty());
+        assertThat(ShippedQueries.all(false))
+                .hasSizeGreaterThan(40)
+                .allSatisfy(query -> assertThat(ShippedQueries.unknownIn(query, served))
+                        .as(query)
+                        .isEmpty());
     }
 
     /** This cluster has no stream. StreamCommandsTest compares the metrics of streams. */

@@ -164,8 +164,7 @@ class SqlCommandTest {
 
     @Test
     void aScriptChangesADeltaTableWithoutANode() throws IOException {
-        String script =
-                """
+        String script = """
                 create table 'T' as from range(5) t(id);
                 insert into 'T' values (5), (6);
                 merge into 'T' t using (select 7 as id) s on t.id = s.id when matched then update set * when not matched then insert *;

@@ -215,9 +215,7 @@ class BagProcessesTest {
         Path sales = Files.writeString(
                 folder.resolve("sales.jsonl"),
                 "{\"city\":\"Ulm\",\"cents\":2}\n{\"city\":\"Bonn\",\"cents\":4}\n".repeat(3));
-        Path source = Files.writeString(
-                folder.resolve("Program.java"),
-                """
+        Path source = Files.writeString(folder.resolve("Program.java"), """
                 public class Program {
                     record City(String name) {}
                     record Sale(String city, int cents) {}

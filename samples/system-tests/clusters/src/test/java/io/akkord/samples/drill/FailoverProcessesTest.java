@@ -37,9 +37,10 @@ class FailoverProcessesTest {
     void aCoordinatorThatWakesUpBesideItsSuccessorIsHeardByNobodyAndJoinsAgain() {
         assertThat(failover("--tasks", "2000", "--task-millis", "20", "--freeze-seconds", "1"))
                 .contains("\"wrong\":0", "\"recordedRunAgain\":0", "\"strayWrites\":0", "\"executions\":2000");
-        assertThat(coordinatorLogs()).filteredOn(log -> log.contains(GIVES_UP)).anySatisfy(log -> assertThat(
-                        log.substring(log.indexOf(GIVES_UP)))
-                .contains("Welcome from"));
+        assertThat(coordinatorLogs())
+                .filteredOn(log -> log.contains(GIVES_UP))
+                .anySatisfy(
+                        log -> assertThat(log.substring(log.indexOf(GIVES_UP))).contains("Welcome from"));
     }
 
     private String failover(String... options) {

@@ -78,8 +78,7 @@ final class PrimeServiceTest {
      * so without another request its graceful shutdown may close the connection just before the answer is written.
      */
     private static void keepBusy(Socket socket) throws IOException {
-        String head =
-                """
+        String head = """
                 PUT /counts/never HTTP/1.1
                 Host: localhost
                 Content-Type: application/x-www-form-urlencoded

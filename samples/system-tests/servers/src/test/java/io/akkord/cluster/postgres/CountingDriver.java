@@ -52,8 +52,8 @@ public final class CountingDriver extends org.postgresql.Driver {
     }
 
     private static <T> T observe(Class<T> type, T target, Observer observer) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     try {
                         return observer.returned(method, arguments, method.invoke(target, arguments));
                     } catch (InvocationTargetException e) {

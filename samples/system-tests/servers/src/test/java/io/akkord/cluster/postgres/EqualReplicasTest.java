@@ -57,15 +57,13 @@ class EqualReplicasTest {
     @Timeout(120)
     void aServiceWhoseUserMayNotAddTablesKeepsRunningAtItsOldVersion() throws Exception {
         new PostgresSchema(journal).create();
-        sql(
-                """
+        sql("""
         DROP TABLE %1$s.coordinator_lease, %1$s.current_cluster, %1$s.stored_file, %1$s.journal_timeline, %1$s.outbox;
         UPDATE %1$s.journal_schema SET version = 3;
         CREATE ROLE modest_replica LOGIN PASSWORD 'modest';
         GRANT USAGE ON SCHEMA %1$s TO modest_replica;
         GRANT ALL ON ALL TABLES IN SCHEMA %1$s TO modest_replica;
-        GRANT USAGE ON ALL SEQUENCES IN SCHEMA %1$s TO modest_replica"""
-                        .formatted(journal.schema()));
+        GRANT USAGE ON ALL SEQUENCES IN SCHEMA %1$s TO modest_replica""".formatted(journal.schema()));
         try (AkkordNode node =
                 replica(new PostgresAccess(journal.url(), "modest_replica", "modest", journal.schema()))) {
             assertThat(node.akkord().compute("long", Task.call(String::repeat, "ab", 1000)))

@@ -71,8 +71,7 @@ class PostgresConnectionsTest {
 
     @Test
     void poolSettingsOfEarlierReleasesStillApply() throws Exception {
-        String legacy =
-                """
+        String legacy = """
                 akka-persistence-jdbc.shared-databases.akkord.db {
                   properties { ApplicationName = orders, socketTimeout = 45 }
                   connectionInitSql = "SET lock_timeout = '7s'"

@@ -56,8 +56,7 @@ import scala.jdk.javaapi.CollectionConverters;
 class PostgresPluginsTest {
 
     private static final PostgresAccess JOURNAL = SharedServer.journal();
-    private static final String SETTINGS = SharedServer.settings(JOURNAL) + CountingDriver.SETTING
-            + """
+    private static final String SETTINGS = SharedServer.settings(JOURNAL) + CountingDriver.SETTING + """
             akka.actor.provider = local
             akka.persistence.journal.postgresql.circuit-breaker { max-failures = 1, reset-timeout = 1h }
             """;

@@ -190,10 +190,12 @@ class PostgresPreflightTest {
                         ConfigFactory.parseString(settings).withFallback(ConfigFactory.load()), "coordinator"))
                 .isInstanceOf(JournalUnavailableException.class)
                 .hasMessageContaining(why);
-        return assertTimeout(PATIENCE, () -> assertThatThrownBy(() -> new PostgresSchema(access).check("a test"))
-                .isInstanceOf(JournalUnavailableException.class)
-                .hasMessageContaining(why)
-                .hasMessageContaining("the journal jdbc:postgresql:"));
+        return assertTimeout(
+                PATIENCE,
+                () -> assertThatThrownBy(() -> new PostgresSchema(access).check("a test"))
+                        .isInstanceOf(JournalUnavailableException.class)
+                        .hasMessageContaining(why)
+                        .hasMessageContaining("the journal jdbc:postgresql:"));
     }
 
     private static PostgresAccess at(PostgresAccess access, String url) {

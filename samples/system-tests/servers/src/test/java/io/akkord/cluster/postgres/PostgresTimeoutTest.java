@@ -96,8 +96,7 @@ class PostgresTimeoutTest {
     private void failReads(String condition) throws SQLException {
         try (Connection connection = journal.connect("a test");
                 Statement statement = connection.createStatement()) {
-            statement.execute(
-                    """
+            statement.execute("""
                     SET search_path = %1$s;
                     ALTER TABLE event_journal RENAME TO events;
                     CREATE FUNCTION failing(id text, payload bytea) RETURNS bytea STABLE LANGUAGE plpgsql AS $$
@@ -111,8 +110,7 @@ class PostgresTimeoutTest {
                     CREATE FUNCTION ignored() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
                     CREATE TRIGGER writable INSTEAD OF INSERT OR UPDATE ON event_journal
                       FOR EACH ROW EXECUTE FUNCTION ignored();
-                    """
-                            .formatted(journal.schema(), condition));
+                    """.formatted(journal.schema(), condition));
         }
     }
 }

@@ -42,8 +42,7 @@ public final class SharedServer {
                 akkord.journal.postgresql.user = "%s"
                 akkord.journal.postgresql.password = "%s"
                 akkord.journal.postgresql.schema = "%s"
-                """
-                .formatted(access.url(), access.user(), access.password(), access.schema());
+                """.formatted(access.url(), access.user(), access.password(), access.schema());
     }
 
     /** Starts a node in this JVM that uses the journal. */

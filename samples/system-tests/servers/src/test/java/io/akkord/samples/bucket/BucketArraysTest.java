@@ -71,9 +71,10 @@ class BucketArraysTest {
         session.compute(ZarrArrays.save(chunked(block, 4, 3), directory.toUri().toString(), version));
 
         assertThat(ZarrArrays.open(url).compute(session)).isEqualTo(block);
-        assertThat(STORAGE.files(url, 4)).hasSize(5).allSatisfy(file -> assertThat(
-                        directory.resolve(file.url().substring(url.length() + 1)))
-                .hasBinaryContent(STORAGE.read(file, 0, 1000)));
+        assertThat(STORAGE.files(url, 4))
+                .hasSize(5)
+                .allSatisfy(file -> assertThat(directory.resolve(file.url().substring(url.length() + 1)))
+                        .hasBinaryContent(STORAGE.read(file, 0, 1000)));
         assertThatThrownBy(() -> ZarrArrays.save(ZarrArrays.open(url), url + "/", version))
                 .hasMessageContaining("would destroy");
     }
@@ -88,10 +89,12 @@ class BucketArraysTest {
             }
         }
 
-        assertThat(STORAGE.names(bucket)).isNotEmpty().allSatisfy(name -> assertThat(
-                        ZarrArrays.open(bucket + "/" + name + "/array").compute(session))
-                .isEqualTo(
-                        NumpyFiles.open(bucket + "/" + name + "/expected.npy").compute(session)));
+        assertThat(STORAGE.names(bucket))
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(
+                                ZarrArrays.open(bucket + "/" + name + "/array").compute(session))
+                        .isEqualTo(NumpyFiles.open(bucket + "/" + name + "/expected.npy")
+                                .compute(session)));
     }
 
     @Test

@@ -31,8 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BucketProcessesTest {
 
     /** Workers do not have it. Each producer notes that it runs; the readers of their parts wait at a gate. */
-    private static final String PROGRAM =
-            """
+    private static final String PROGRAM = """
             import io.akkord.Akkord;
             import io.akkord.api.*;
             import java.nio.channels.FileChannel;

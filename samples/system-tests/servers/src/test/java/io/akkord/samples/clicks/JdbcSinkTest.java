@@ -76,8 +76,9 @@ class JdbcSinkTest {
         rows[99] = new Row(1L << 40, "ok");
 
         assertThatThrownBy(() -> write(rows))
-                .isInstanceOfSatisfying(RejectedRecordsException.class, rejected -> assertThat(rejected.causes())
-                        .containsOnlyKeys(0, 17, 18, 61, 99));
+                .isInstanceOfSatisfying(
+                        RejectedRecordsException.class,
+                        rejected -> assertThat(rejected.causes()).containsOnlyKeys(0, 17, 18, 61, 99));
         assertThat(in.query(ROWS)).isEmpty();
     }
 

@@ -315,11 +315,9 @@ class JdbcSourceTest {
 
     private void continueFromVersion2(String scale, long offset) {
         String none = "{\"from\":@,\"to\":@,\"rows\":0}";
-        String memo =
-                """
+        String memo = """
                 {"scale":"%s","planned":%2$s,"horizon":{"settled":@,"seen":@,"seenMillis":0},
-                 "audit":{"older":%2$s,"newer":%2$s,"sinceMillis":0}}"""
-                        .formatted(scale, none);
+                 "audit":{"older":%2$s,"newer":%2$s,"sinceMillis":0}}""".formatted(scale, none);
         last.put("rows", new Range("rows", offset, offset, offset, memo.replace("@", Long.toString(offset))));
     }
 

@@ -44,8 +44,7 @@ public class JdbcStreamsTest {
 
     @BeforeEach
     void makeTables() throws Exception {
-        POSTGRESQL.execute(
-                """
+        POSTGRESQL.execute("""
             DROP TABLE IF EXISTS clicks, spent, akkord_batches;
             CREATE TABLE clicks (id bigserial, "user" text, time timestamptz, cents int);
             CREATE TABLE spent ("user" text, window_start timestamptz, cents bigint, note text, own int DEFAULT 7, PRIMARY KEY ("user", window_start))""");

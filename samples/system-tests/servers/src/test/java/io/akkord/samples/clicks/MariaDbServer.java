@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 final class MariaDbServer {
 
     /** The shell's input ends when this JVM does, however that happens. */
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             PATH=$PATH:/usr/sbin
             set -- --no-defaults --datadir="$PWD/data" --tmpdir="$PWD" --user="$(id -un)" --innodb-log-file-size=8M \\
               --innodb-flush-log-at-trx-commit=0 --skip-name-resolve
@@ -28,8 +27,7 @@ final class MariaDbServer {
             """;
 
     /** The server has no named zones until they are loaded. This one has the two changes of Berlin's clocks in 2020. */
-    private static final String ZONE =
-            """
+    private static final String ZONE = """
             INSERT INTO mysql.time_zone VALUES (1, 'N');
             INSERT INTO mysql.time_zone_name VALUES ('Berlin', 1);
             INSERT INTO mysql.time_zone_transition_type VALUES (1, 0, 3600, 0, 'CET'), (1, 1, 7200, 1, 'CEST');

@@ -152,10 +152,11 @@ class TopicSinkTest {
 
     @Test
     void whatNoRetryCanWriteFailsWithItsCause() throws Exception {
-        Map.of("typo", "has no topic typo", "a b", "invalid").forEach((topic, cause) -> assertThatThrownBy(
-                        () -> write(Topic.of(kafka.servers(), topic), 0, Instant.now(), ""))
-                .isInstanceOf(StreamException.class)
-                .hasMessageContaining(cause));
+        Map.of("typo", "has no topic typo", "a b", "invalid")
+                .forEach((topic, cause) -> assertThatThrownBy(
+                                () -> write(Topic.of(kafka.servers(), topic), 0, Instant.now(), ""))
+                        .isInstanceOf(StreamException.class)
+                        .hasMessageContaining(cause));
     }
 
     @Test

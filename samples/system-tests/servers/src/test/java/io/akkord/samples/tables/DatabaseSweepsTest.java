@@ -56,13 +56,12 @@ class DatabaseSweepsTest {
             Table rows = tables.sql("select {0} id, {0} writer", writer)
                     .union(tables.sql("select {0} id, {1} writer", mode == Mode.MERGE ? 1 : -writer, writer));
             TableWriter plain = rows.named("job-" + writer).write();
-            TableWriter chosen =
-                    switch (mode) {
-                        case APPEND -> plain.append();
-                        case OVERWRITE -> plain.overwrite();
-                        case MERGE -> plain.merge("id");
-                        default -> plain;
-                    };
+            TableWriter chosen = switch (mode) {
+                case APPEND -> plain.append();
+                case OVERWRITE -> plain.overwrite();
+                case MERGE -> plain.merge("id");
+                default -> plain;
+            };
             try {
                 assertThat(chosen.jdbc(database.url(), table, database.login())).isEqualTo(2);
                 confirmed.add(writer);

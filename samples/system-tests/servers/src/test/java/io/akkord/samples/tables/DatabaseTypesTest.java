@@ -30,16 +30,14 @@ class DatabaseTypesTest {
     static void start() throws Exception {
         akkord = Akkord.inline();
         tables = Tables.in(akkord);
-        POSTGRESQL.execute(
-                """
+        POSTGRESQL.execute("""
                 CREATE TYPE "Mood" AS ENUM ('new', 'paid', 'gone');
                 CREATE TABLE items (id int, code char(5), price numeric, rate numeric, till timestamptz, since timestamp,
                   last date, closes time, state "Mood", ref uuid);
                 INSERT INTO items VALUES
                   (1, 'AB', 1999.99, 1.19, 'infinity', '-infinity', 'infinity', '24:00', 'paid', '%s'),
                   (2, ' A', 1e20, 1e-7, '2024-01-01Z', '2024-01-01', '2024-01-01', '10:00', 'gone', NULL),
-                  (3, NULL, NULL, 2, '-infinity', 'infinity', '-infinity', NULL, 'new', NULL)"""
-                        .formatted(REF));
+                  (3, NULL, NULL, 2, '-infinity', 'infinity', '-infinity', NULL, 'new', NULL)""".formatted(REF));
     }
 
     @AfterAll

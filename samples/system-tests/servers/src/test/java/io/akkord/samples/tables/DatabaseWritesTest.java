@@ -71,8 +71,7 @@ class DatabaseWritesTest {
     @ParameterizedTest
     @EnumSource
     void aNewTableGivesBackWhatWasWritten(TestDatabase database) throws Exception {
-        Table rows = tables.sql(
-                """
+        Table rows = tables.sql("""
                 select true "a b", -127::tinyint b, 18446744073709551615::ubigint c, 0.1::float d, 1e-300 e,
                   -1.250::decimal(9,3) f, 'é😀''\\? ' g, '\\x00\\xFF'::blob h, date '1500-03-01' i, time '23:59:59.999999' j,
                   timestamp '2024-03-31 02:30:00.000001' k, '00000000-0000-0000-0000-00000000000a'::uuid l, null::int m""");

@@ -30,8 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 class JdbcTablesTest {
-    private static final String NUMBERED =
-            """
+    private static final String NUMBERED = """
             SELECT i, nullif(i % 700 - 300, 5) AS "Whole", (i % 90 / 7.0)::numeric(6,3) AS exact, i / 3e9::float8 AS tiny,
               date '2024-03-01' + i % 40 AS day, timestamp '2024-03-30' + i * interval '77.7 s' AS moment,
               timestamptz '2024-03-30' + i * interval '77.7 s' AS instant, NULL::int AS nothing
@@ -58,15 +57,13 @@ class JdbcTablesTest {
 
     @Test
     void valuesKeepTheirTypesAndAnyMayBeNull() {
-        Table table = read(
-                """
+        Table table = read("""
                 SELECT v.* FROM (VALUES (1), (2)) n(n) LEFT JOIN (SELECT
                   true a, 1::int2 b, -2147483647 c, 9223372036854775807 d, 0.1::float4 e, 'NaN'::float8 f,
                   (-1.25)::numeric(5,2) g, 1 / 3.0 h, 'é😀' i, '\\x00ff'::bytea j, date '0001-01-01' k,
                   time '23:59:59.999999' l, timestamp '1500-03-31 02:30:00.000001' m,
                   timestamptz '2024-01-01 00:00+05:30' n, '{"a": 1}'::jsonb o, ARRAY[1, 2] p, interval '1 day' q, 2 a
-                ) v ON n.n = 1 ORDER BY n.n;""",
-                login);
+                ) v ON n.n = 1 ORDER BY n.n;""", login);
         List<Row> texts = Tables.in(akkord)
                 .sql("SELECT COLUMNS(*)::VARCHAR FROM {0}", table)
                 .rows();

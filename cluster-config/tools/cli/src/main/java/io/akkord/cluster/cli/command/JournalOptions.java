@@ -285,8 +285,9 @@ public final class JournalOptions {
 
     /** The journal in words. */
     public String place() {
-        return database().map(PostgresAccess::toString).orElseGet(() -> journal()
-                .toString());
+        return database()
+                .map(PostgresAccess::toString)
+                .orElseGet(() -> journal().toString());
     }
 
     /** What is on this machine's disks of the journal: directories that may or may not be there. */

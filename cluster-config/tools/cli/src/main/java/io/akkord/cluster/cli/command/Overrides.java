@@ -28,8 +28,9 @@ final class Overrides {
         List<Finding> findings = new ArrayList<>();
         for (Config source : sources) {
             Config plain = withoutSubstitutions(source);
-            WrittenSettings.origins(plain).forEach((path, origin) -> replaced(plain, used, path, origin)
-                    .ifPresent(findings::add));
+            WrittenSettings.origins(plain)
+                    .forEach((path, origin) ->
+                            replaced(plain, used, path, origin).ifPresent(findings::add));
         }
         String text = all.root().render(ConfigRenderOptions.concise());
         // The last source holds the defaults and all system properties.

@@ -51,10 +51,11 @@ final class FindingView {
 
     private static Json history(Finding.History history) {
         Json json = start("history", history).put("id", history.persistenceId()).put("events", history.events());
-        history.damage().ifPresent(damage -> json.put("damage", damage.kind().name())
-                .put("number", damage.number())
-                .put("what", damage.what())
-                .put("repair", damage.repair()));
+        history.damage()
+                .ifPresent(damage -> json.put("damage", damage.kind().name())
+                        .put("number", damage.number())
+                        .put("what", damage.what())
+                        .put("repair", damage.repair()));
         history.place().ifPresent(place -> json.put("file", place.file()).put("offset", place.offset()));
         return json;
     }

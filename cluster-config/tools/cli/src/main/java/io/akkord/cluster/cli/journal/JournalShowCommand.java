@@ -55,7 +55,9 @@ final class JournalShowCommand implements Callable<Integer> {
 
     private <E> Optional<Damage> print(GraphJournal journal, String id, EventSchema<E> schema) {
         EventRenderer<E> renderer = new EventRenderer<>(schema);
-        return journal.forEach(id, schema, stored -> context.terminal()
-                .data(source.json() ? renderer.json(stored, full) : renderer.line(stored)));
+        return journal.forEach(
+                id,
+                schema,
+                stored -> context.terminal().data(source.json() ? renderer.json(stored, full) : renderer.line(stored)));
     }
 }

@@ -54,14 +54,16 @@ public final class NodesCommand implements Callable<Integer> {
                 .put("state", node.state().name())
                 .put("version", node.version().isEmpty() ? "unknown" : node.version())
                 .put("slots", node.worker().map(WorkerInfo::slots).orElse(0));
-        node.lease().ifPresent(lease -> json.put("worker", lease.worker().workerId())
-                .put("heartbeatAgeMillis", lease.silentMillis())
-                .put("resultLimitBytes", lease.worker().memoryBytes()));
-        node.load().ifPresent(load -> json.put("busySlots", load.busySlots())
-                .put("resultBytes", load.resultBytes())
-                .put("spilledBytes", load.spilledBytes())
-                .put("heapBytes", load.heapBytes())
-                .put("heapLimitBytes", load.heapLimitBytes()));
+        node.lease()
+                .ifPresent(lease -> json.put("worker", lease.worker().workerId())
+                        .put("heartbeatAgeMillis", lease.silentMillis())
+                        .put("resultLimitBytes", lease.worker().memoryBytes()));
+        node.load()
+                .ifPresent(load -> json.put("busySlots", load.busySlots())
+                        .put("resultBytes", load.resultBytes())
+                        .put("spilledBytes", load.spilledBytes())
+                        .put("heapBytes", load.heapBytes())
+                        .put("heapLimitBytes", load.heapLimitBytes()));
         return json;
     }
 

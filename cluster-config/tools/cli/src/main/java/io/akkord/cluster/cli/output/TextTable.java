@@ -30,7 +30,8 @@ public final class TextTable {
 
     @Override
     public String toString() {
-        return String.join(System.lineSeparator(), TextColumns.align(rows, column -> headings.get(column)
-                .startsWith(RIGHT)));
+        return String.join(
+                System.lineSeparator(),
+                TextColumns.align(rows, column -> headings.get(column).startsWith(RIGHT)));
     }
 }

@@ -102,8 +102,8 @@ final class SimulateQualityCommand implements Callable<Integer> {
         List<Workload> workloads = workloads();
         QualityStudy study = study();
         QualityReport report = new QualityReport(context.terminal(), json);
-        workloads.forEach(
-                workload -> workload.notes().forEach(note -> context.terminal().say(workload.name() + ": " + note)));
+        workloads.forEach(workload ->
+                workload.notes().forEach(note -> context.terminal().say(workload.name() + ": " + note)));
         List<QualityResult> results = new ArrayList<>();
         long all = (long) workloads.size()
                 * study.workers().size()

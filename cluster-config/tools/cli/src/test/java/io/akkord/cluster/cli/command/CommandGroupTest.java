@@ -24,9 +24,11 @@ class CommandGroupTest {
     private final List<String> made = new ArrayList<>();
     private final CommandGroup group = CommandGroup.of(new Top())
             .add("alone", () -> leaf("alone"))
-            .add("inner", () -> CommandGroup.of(new Inner())
-                    .add("first", () -> leaf("first"))
-                    .add("second", () -> leaf("second")));
+            .add(
+                    "inner",
+                    () -> CommandGroup.of(new Inner())
+                            .add("first", () -> leaf("first"))
+                            .add("second", () -> leaf("second")));
 
     private Leaf leaf(String name) {
         made.add(name);

@@ -80,19 +80,26 @@ record ActionRequest(String action, List<String> graphs, boolean dryRun, Map<Str
     private GraphAction choose(String user) {
         Query given = new Query(fields);
         return switch (action) {
-            case "signal" -> GraphActions.signal(
-                    given.text("name"), given.text("value"), given.optional("type"), given.optional("idempotencyKey"));
+            case "signal" ->
+                GraphActions.signal(
+                        given.text("name"),
+                        given.text("value"),
+                        given.optional("type"),
+                        given.optional("idempotencyKey"));
             case "retry" -> GraphActions.retry();
-            case "cancel" -> GraphActions.cancel(
-                    given.optional("reason").orElse("cancelled by " + user + " in the console"),
-                    given.optional("force").isPresent());
+            case "cancel" ->
+                GraphActions.cancel(
+                        given.optional("reason").orElse("cancelled by " + user + " in the console"),
+                        given.optional("force").isPresent());
             case "accept" -> GraphActions.acceptChangedCode();
             case "pause" -> GraphActions.pause(given.optional("reason").orElse(""));
             case "resume" -> GraphActions.resume();
-            case "reassign" -> GraphActions.reassign(
-                    SharingOptions.change(given.optional("pool"), number(given, "priority"), number(given, "weight")));
-            default -> throw new SettingsException(
-                    "the action is unknown; give signal, retry, cancel, accept, pause, resume or reassign");
+            case "reassign" ->
+                GraphActions.reassign(SharingOptions.change(
+                        given.optional("pool"), number(given, "priority"), number(given, "weight")));
+            default ->
+                throw new SettingsException(
+                        "the action is unknown; give signal, retry, cancel, accept, pause, resume or reassign");
         };
     }
 

@@ -12,8 +12,7 @@ import java.util.Objects;
 /** The one document of the console. Its policy lets nothing run but its own script, and nothing be loaded. */
 final class Page {
 
-    private static final String HTML =
-            """
+    private static final String HTML = """
             <!doctype html>
             <html lang="en">
             <meta charset="utf-8">

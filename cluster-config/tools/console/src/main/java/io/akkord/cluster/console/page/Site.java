@@ -82,12 +82,20 @@ public final class Site implements ConsoleRoutes {
                                 OFTEN,
                                 query -> Measurements.cluster(source.measured().all(MEASUREMENTS_WITHIN)))),
                 get("version", pushed(OFTEN, query -> Json.object().put("version", source.version(query.graph())))),
-                get("images", pushed(OFTEN, query -> Json.object()
-                        .put("images", images.map(Gallery::newest).orElse(List.of())))),
+                get(
+                        "images",
+                        pushed(
+                                OFTEN,
+                                query -> Json.object()
+                                        .put(
+                                                "images",
+                                                images.map(Gallery::newest).orElse(List.of())))),
                 get("run", asked(this::run)),
                 get("log", restricted(pushed(EACH_SECOND, activity::log))),
-                get("values", restricted(asked(query -> look(query, run -> Values.of(run, query))
-                        .fetch(source)))),
+                get(
+                        "values",
+                        restricted(asked(query ->
+                                look(query, run -> Values.of(run, query)).fetch(source)))),
                 get(
                         "matches",
                         restricted((exchange, query, visitor) ->
@@ -101,8 +109,9 @@ public final class Site implements ConsoleRoutes {
 
     private Json json(SignIn.Visitor visitor) {
         Json json = Json.object().put("live", source.isLive()).put("hasFullAccess", visitor.hasFullAccess());
-        visitor.pass().ifPresent(pass -> json.put("user", pass.name())
-                .put("right", visitor.right().word()));
+        visitor.pass()
+                .ifPresent(pass -> json.put("user", pass.name())
+                        .put("right", visitor.right().word()));
         return json;
     }
 

@@ -30,9 +30,11 @@ public final class Run {
     Run(GraphId id, MeasurementCache measured) {
         this.id = id;
         this.measured = measured;
-        this.history = new RunHistory(id, operation -> STAGES.stream()
-                .flatMap(known -> known.describe(operation).stream())
-                .findFirst());
+        this.history = new RunHistory(
+                id,
+                operation -> STAGES.stream()
+                        .flatMap(known -> known.describe(operation).stream())
+                        .findFirst());
     }
 
     /** Of the heap, about. An event is there as it was stored, and decoded. */

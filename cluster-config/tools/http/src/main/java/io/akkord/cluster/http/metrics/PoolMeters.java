@@ -25,10 +25,16 @@ record PoolMeters(Supplier<List<PoolUse>> source) implements MultiCollector {
                         "queued_graphs",
                         "Graphs of the pool that wait for a slot and have none.",
                         PoolUse::queuedGraphs),
-                gauge(pools, "weight", "Weight of the pool.", use -> use.settings()
-                        .weight()),
-                gauge(pools, "reserved_slots", "Slots that are reserved for the pool.", use -> use.settings()
-                        .reservedSlots()));
+                gauge(
+                        pools,
+                        "weight",
+                        "Weight of the pool.",
+                        use -> use.settings().weight()),
+                gauge(
+                        pools,
+                        "reserved_slots",
+                        "Slots that are reserved for the pool.",
+                        use -> use.settings().reservedSlots()));
     }
 
     private static GaugeSnapshot gauge(List<PoolUse> pools, String name, String help, ToDoubleFunction<PoolUse> value) {

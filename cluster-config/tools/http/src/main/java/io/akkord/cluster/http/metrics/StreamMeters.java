@@ -43,16 +43,26 @@ record StreamMeters(StreamSurvey survey) implements MultiCollector {
                         "updated_timestamp_seconds",
                         "Time at which the stream's metrics were last updated.",
                         it -> seconds(it.figures().asOf())),
-                all.counter("read_records", "Records read from the sources.", it -> it.figures()
-                        .read()),
-                all.counter("written_records", "Records written to the sinks.", it -> it.figures()
-                        .written()),
-                all.counter("late_records", "Records that came after their window had closed.", it -> it.figures()
-                        .late()),
-                all.counter("poison_records", "Records that could not be processed.", it -> it.figures()
-                        .poison()),
-                all.counter("accepted_losses", "Losses in sources and sinks that were accepted.", it -> it.details()
-                        .losses()));
+                all.counter(
+                        "read_records",
+                        "Records read from the sources.",
+                        it -> it.figures().read()),
+                all.counter(
+                        "written_records",
+                        "Records written to the sinks.",
+                        it -> it.figures().written()),
+                all.counter(
+                        "late_records",
+                        "Records that came after their window had closed.",
+                        it -> it.figures().late()),
+                all.counter(
+                        "poison_records",
+                        "Records that could not be processed.",
+                        it -> it.figures().poison()),
+                all.counter(
+                        "accepted_losses",
+                        "Losses in sources and sinks that were accepted.",
+                        it -> it.details().losses()));
     }
 
     private static double seconds(Optional<Instant> time) {

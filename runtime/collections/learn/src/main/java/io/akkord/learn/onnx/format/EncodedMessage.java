@@ -52,14 +52,13 @@ record EncodedMessage(byte[] bytes, int from, int to) {
         int start = in.position();
         int tag = (int) varint(in);
         int type = tag & ((1 << Message.TYPE_BITS) - 1);
-        long length =
-                switch (type) {
-                    case Message.VARINT -> lengthOfVarint(in);
-                    case Message.FIXED_64 -> Long.BYTES;
-                    case Message.FIXED_32 -> Integer.BYTES;
-                    case Message.DELIMITED -> varint(in);
-                    default -> throw damaged();
-                };
+        long length = switch (type) {
+            case Message.VARINT -> lengthOfVarint(in);
+            case Message.FIXED_64 -> Long.BYTES;
+            case Message.FIXED_32 -> Integer.BYTES;
+            case Message.DELIMITED -> varint(in);
+            default -> throw damaged();
+        };
         if (length < 0 || length > in.remaining()) {
             throw damaged();
         }

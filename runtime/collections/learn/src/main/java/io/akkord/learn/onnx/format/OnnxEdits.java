@@ -38,8 +38,12 @@ public final class OnnxEdits {
             return file.model().bytes();
         }
         return file.model()
-                .map(GRAPH, graph -> graph.map(NODE, node -> runnableNode(node, locale))
-                        .map(OUTPUT, output -> maps.contains(nameOf(output)) ? untyped(nameOf(output)) : output))
+                .map(
+                        GRAPH,
+                        graph -> graph.map(NODE, node -> runnableNode(node, locale))
+                                .map(
+                                        OUTPUT,
+                                        output -> maps.contains(nameOf(output)) ? untyped(nameOf(output)) : output))
                 .bytes();
     }
 
@@ -83,8 +87,8 @@ public final class OnnxEdits {
     private static boolean isNeeded(EncodedMessage.Field field, Set<String> tensors) {
         return switch (field.number()) {
             case NODE -> new OnnxNode(field.content()).outputs().stream().anyMatch(tensors::contains);
-            case INITIALIZER -> tensors.contains(
-                    field.content().first(OnnxFile.TENSOR_NAME).text());
+            case INITIALIZER ->
+                tensors.contains(field.content().first(OnnxFile.TENSOR_NAME).text());
             case INPUT -> tensors.contains(nameOf(field.content()));
             case OUTPUT -> false;
             default -> true;
@@ -112,8 +116,10 @@ public final class OnnxEdits {
         List<String> inputs = file.inputs();
         return file.model()
                 .without(METADATA, entry -> nameOf(entry).equals(MISSING_STEPS))
-                .map(GRAPH, graph -> graph.without(NODE, node -> inputs.contains(new OnnxNode(node).input(0)))
-                        .map(INPUT, input -> renamed(input, inputs, name -> name.replaceFirst(PREPARED, ""))))
+                .map(
+                        GRAPH,
+                        graph -> graph.without(NODE, node -> inputs.contains(new OnnxNode(node).input(0)))
+                                .map(INPUT, input -> renamed(input, inputs, name -> name.replaceFirst(PREPARED, ""))))
                 .bytes();
     }
 

@@ -147,9 +147,13 @@ public final class OnnxWriter {
         cast(FLOAT);
         add("Identity", Map.of(), List.of(), prepared);
         return network.model()
-                .map(OnnxFile.GRAPH, layers -> graph.append(layers.without(OnnxFile.INPUT, input -> true)
-                                .map(OnnxFile.NODE, node -> OnnxEdits.renamed(node, List.of(INPUT), name -> prepared)))
-                        .encoded())
+                .map(
+                        OnnxFile.GRAPH,
+                        layers -> graph.append(layers.without(OnnxFile.INPUT, input -> true)
+                                        .map(
+                                                OnnxFile.NODE,
+                                                node -> OnnxEdits.renamed(node, List.of(INPUT), name -> prepared)))
+                                .encoded())
                 .bytes();
     }
 

@@ -48,12 +48,11 @@ record LabelOutput(String name, List<String> classes, Map<String, Integer> indic
         if (Set.of("ArgMax", "ArgMin").contains(node.operator())) {
             return having(name, scored, numbered(scored.size()));
         }
-        List<String> classes =
-                switch (node.operator()) {
-                    case "ArrayFeatureExtractor", "Gather" -> file.texts(node.input(0));
-                    case "LabelEncoder" -> encodedBy(node);
-                    default -> listedBy(node);
-                };
+        List<String> classes = switch (node.operator()) {
+            case "ArrayFeatureExtractor", "Gather" -> file.texts(node.input(0));
+            case "LabelEncoder" -> encodedBy(node);
+            default -> listedBy(node);
+        };
         if (classes.isEmpty() && file.isFromScikitLearn() && file.outputs().contains("scores")) {
             // The detectors of outliers compute their label from the sign of a score.
             classes = List.of("-1", "1");

@@ -72,8 +72,8 @@ public record LayerSource(String url, String digest, String layer) {
                 .filter(each -> each.toLowerCase(Locale.ROOT).contains(layer.toLowerCase(Locale.ROOT)))
                 .toList();
         List<String> shown = similar.isEmpty() ? all : similar;
-        return new LearnException(
-                "the network has no layer \"" + layer + "\"; give one of its " + all.size() + " layers, such as "
-                        + String.join(", ", shown.subList(Math.max(0, shown.size() - CANDIDATES), shown.size())));
+        return new LearnException("the network has no layer \"" + layer + "\"; give one of its " + all.size()
+                + " layers, such as "
+                + String.join(", ", shown.subList(Math.max(0, shown.size() - CANDIDATES), shown.size())));
     }
 }

@@ -87,23 +87,25 @@ final class MissingValues {
         return switch (node.operator()) {
             case "IsNaN", "Shape" -> Reach.NONE;
             case "Identity", "Scaler" -> first;
-            case "Cast" -> node.integers("to").allMatch(type -> type == OnnxFile.FLOAT || type == OnnxFile.DOUBLE)
-                    ? first
-                    : end(first, needed);
+            case "Cast" ->
+                node.integers("to").allMatch(type -> type == OnnxFile.FLOAT || type == OnnxFile.DOUBLE)
+                        ? first
+                        : end(first, needed);
             case "Add", "Sub", "Mul", "Div" -> fits(file.numbers(node.input(1)).count(), first) ? first : mixed(node);
             case "Reshape", "Flatten", "Squeeze", "Unsqueeze", "Transpose", "Slice" -> mixed(node);
             case "Concat" -> concatenated(node);
             case "ArrayFeatureExtractor" -> selected(node);
             case "Gather" -> isAlongColumns(node) ? selected(node) : mixed(node);
-            case "Imputer" -> node.floats("replaced_value_float").anyMatch(Double::isNaN)
-                    ? filled(first, node.floats("imputed_value_floats").toArray())
-                    : first;
-            case "Where" -> replacesNaN(node)
-                    ? filled(at(node.input(2)), file.numbers(node.input(1)).toArray())
-                    : mixed(node);
-            case "TreeEnsemble", "TreeEnsembleClassifier", "TreeEnsembleRegressor" -> routesNaN(node)
-                    ? Reach.NONE
-                    : end(first, neededByTrees);
+            case "Imputer" ->
+                node.floats("replaced_value_float").anyMatch(Double::isNaN)
+                        ? filled(first, node.floats("imputed_value_floats").toArray())
+                        : first;
+            case "Where" ->
+                replacesNaN(node)
+                        ? filled(at(node.input(2)), file.numbers(node.input(1)).toArray())
+                        : mixed(node);
+            case "TreeEnsemble", "TreeEnsembleClassifier", "TreeEnsembleRegressor" ->
+                routesNaN(node) ? Reach.NONE : end(first, neededByTrees);
             default -> end(mixed(node), needed);
         };
     }

@@ -82,10 +82,10 @@ record ScoreOutput(String name, List<String> columns, boolean isRaw, double roun
         boolean isUntransformed = node.texts("post_transform").stream().allMatch("NONE"::equals);
         return switch (node.operator()) {
             case "LinearClassifier" -> isUntransformed;
-            case "SVMClassifier" -> isUntransformed
-                    && node.floats("prob_a").findAny().isEmpty();
-            case "TreeEnsembleClassifier" -> isUntransformed
-                    && node.floats("class_weights").anyMatch(weight -> weight < 0);
+            case "SVMClassifier" ->
+                isUntransformed && node.floats("prob_a").findAny().isEmpty();
+            case "TreeEnsembleClassifier" ->
+                isUntransformed && node.floats("class_weights").anyMatch(weight -> weight < 0);
             default -> GIVING_RAW.contains(node.operator());
         };
     }

@@ -38,8 +38,9 @@ final class TextFilter {
         for (OnnxNode node : file.nodes()) {
             List<String> own = vocabulary(file, node).toList();
             if (!own.isEmpty() && !node.outputs().isEmpty()) {
-                file.sourcesOf(node.outputs().get(0), source -> !source.operator()
-                                .equals("Tokenizer"))
+                file.sourcesOf(
+                                node.outputs().get(0),
+                                source -> !source.operator().equals("Tokenizer"))
                         .forEach(source -> categories
                                 .computeIfAbsent(source, first -> new ArrayList<>())
                                 .addAll(own));

@@ -74,9 +74,11 @@ public record CalendarFeatures(Layout input, List<Feature> features, List<String
     @Override
     public Layout layout() {
         return new Replacement(input, features)
-                .layout(IntStream.range(0, features.size()).boxed().flatMap(i -> Field.of(types.get(i)).stream()
-                        .map(field ->
-                                features.get(i).name() + "_" + field.name().toLowerCase(Locale.ROOT))));
+                .layout(IntStream.range(0, features.size())
+                        .boxed()
+                        .flatMap(i -> Field.of(types.get(i)).stream()
+                                .map(field -> features.get(i).name() + "_"
+                                        + field.name().toLowerCase(Locale.ROOT))));
     }
 
     @Override

@@ -43,8 +43,10 @@ public record Indicators(Layout input, List<Feature> features, List<List<String>
     @Override
     public Layout layout() {
         return new Replacement(input, features)
-                .layout(IntStream.range(0, features.size()).boxed().flatMap(i -> categories.get(i).stream()
-                        .map(value -> features.get(i).name() + "=" + value)));
+                .layout(IntStream.range(0, features.size())
+                        .boxed()
+                        .flatMap(i -> categories.get(i).stream()
+                                .map(value -> features.get(i).name() + "=" + value)));
     }
 
     @Override

@@ -21,8 +21,7 @@ import libsvm.svm_parameter;
 /** libsvm's text of a model, which libsvm itself writes only to files. */
 public final class MachineText {
 
-    private static final Pattern HEADER = Pattern.compile(
-            """
+    private static final Pattern HEADER = Pattern.compile("""
             svm_type (c_svc|epsilon_svr)
             kernel_type (?:rbf|polynomial)
             degree \\d+
@@ -104,8 +103,8 @@ public final class MachineText {
         String[] words = line.split(" ");
         Stream<String> values = Stream.of(words).skip(1);
         return switch (words[0]) {
-            case "rho", "probA", "probB" -> words.length - 1 == classes * (classes - 1L) / 2
-                    && values.allMatch(MachineText::isNumber);
+            case "rho", "probA", "probB" ->
+                words.length - 1 == classes * (classes - 1L) / 2 && values.allMatch(MachineText::isNumber);
             case "label", "nr_sv" -> words.length - 1 == classes && values.allMatch(word -> word.matches("\\d{1,9}"));
             case "gamma", "coef0" -> values.allMatch(MachineText::isNumber);
             default -> true;

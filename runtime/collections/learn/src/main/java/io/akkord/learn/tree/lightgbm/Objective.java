@@ -69,23 +69,30 @@ public record Objective(String text) {
         return Predictions.mostProbable(
                 target,
                 switch (name()) {
-                    case "" -> classes > 2
-                            ? scores
-                            : IntStream.range(0, 2 * scores.length)
-                                    .mapToDouble(at -> at % 2 == 0 ? 1 - scores[at / 2] : scores[at / 2])
-                                    .toArray();
-                    case "binary" -> Logits.probabilities(
-                            DoubleStream.of(scores).map(score -> slope * score).toArray(), 2);
-                    case "multiclassova" -> DoubleStream.of(scores)
-                            .map(score -> sigmoid(slope * score))
-                            .toArray();
-                    default -> Logits.probabilities(
-                            classes > 2
-                                    ? scores
-                                    : IntStream.range(0, scores.length / 2)
-                                            .mapToDouble(row -> scores[2 * row + 1] - scores[2 * row])
-                                            .toArray(),
-                            classes);
+                    case "" ->
+                        classes > 2
+                                ? scores
+                                : IntStream.range(0, 2 * scores.length)
+                                        .mapToDouble(at -> at % 2 == 0 ? 1 - scores[at / 2] : scores[at / 2])
+                                        .toArray();
+                    case "binary" ->
+                        Logits.probabilities(
+                                DoubleStream.of(scores)
+                                        .map(score -> slope * score)
+                                        .toArray(),
+                                2);
+                    case "multiclassova" ->
+                        DoubleStream.of(scores)
+                                .map(score -> sigmoid(slope * score))
+                                .toArray();
+                    default ->
+                        Logits.probabilities(
+                                classes > 2
+                                        ? scores
+                                        : IntStream.range(0, scores.length / 2)
+                                                .mapToDouble(row -> scores[2 * row + 1] - scores[2 * row])
+                                                .toArray(),
+                                classes);
                 });
     }
 

@@ -34,9 +34,11 @@ public final class PandasCategories {
             return Optional.empty();
         }
         List<PandasColumns.Listed> listed = values(lists)
-                .map(list -> new PandasColumns.Listed(list.size(), values(list).noneMatch(value -> NUMBER.matcher(
-                                value.asText().strip())
-                        .matches())))
+                .map(list -> new PandasColumns.Listed(
+                        list.size(),
+                        values(list)
+                                .noneMatch(value ->
+                                        NUMBER.matcher(value.asText().strip()).matches())))
                 .toList();
         List<String> columns = new PandasColumns(text)
                 .match(listed, coded.width()).stream().map(coded::name).toList();
@@ -62,9 +64,10 @@ public final class PandasCategories {
     private static void checkEmptyCategory(String column, Layout coded, List<Tree> trees) {
         int feature = coded.numbers().indexOf(column);
         String cause = "\"" + column + "\" has the empty string as a category, which NULL matches too";
-        if (trees.stream().anyMatch(tree -> IntStream.range(0, tree.features().length)
-                .anyMatch(split ->
-                        tree.features()[split] == feature && (tree.decisions()[split] & Tree.KNOWS_MISSING) != 0))) {
+        if (trees.stream()
+                .anyMatch(tree -> IntStream.range(0, tree.features().length)
+                        .anyMatch(split -> tree.features()[split] == feature
+                                && (tree.decisions()[split] & Tree.KNOWS_MISSING) != 0))) {
             throw new LearnException(
                     cause
                             + ", but the model treats missing values separately; rename that category in your data and in the line pandas_categorical of the model's file");

@@ -56,11 +56,10 @@ public record Settings(
 
     /** Sets or withdraws an operator's single acceptance. A program that accepts all losses continues to do so. */
     public Settings acceptingOnce(boolean accepts) {
-        Losses changed =
-                switch (losses) {
-                    case REFUSED, ACCEPTED_ONCE -> accepts ? Losses.ACCEPTED_ONCE : Losses.REFUSED;
-                    case ACCEPTED, ACCEPTED_BY_BOTH -> accepts ? Losses.ACCEPTED_BY_BOTH : Losses.ACCEPTED;
-                };
+        Losses changed = switch (losses) {
+            case REFUSED, ACCEPTED_ONCE -> accepts ? Losses.ACCEPTED_ONCE : Losses.REFUSED;
+            case ACCEPTED, ACCEPTED_BY_BOTH -> accepts ? Losses.ACCEPTED_BY_BOTH : Losses.ACCEPTED;
+        };
         return new Settings(rules, availableNow, maxLagMillis, changed, dropsUnusedState, outboxLimit, skipped);
     }
 

@@ -27,9 +27,11 @@ record Originals(Map<Integer, Source> sources) {
     /** Returns a dead letter for each record, in their order. It lacks the original if the source no longer has that. */
     List<SetAside> letters(List<Map.Entry<Item, String>> reasons) throws Exception {
         Map<Segment.ReadSlice, Map<Long, Optional<SourceRecord>>> found = new LinkedHashMap<>();
-        reasons.stream().map(Map.Entry::getKey).forEach(item -> item.slice()
-                .ifPresent(slice ->
-                        found.computeIfAbsent(slice, first -> new HashMap<>()).put(item.offset(), Optional.empty())));
+        reasons.stream()
+                .map(Map.Entry::getKey)
+                .forEach(item -> item.slice()
+                        .ifPresent(slice -> found.computeIfAbsent(slice, first -> new HashMap<>())
+                                .put(item.offset(), Optional.empty())));
         for (Map.Entry<Segment.ReadSlice, Map<Long, Optional<SourceRecord>>> wanted : found.entrySet()) {
             read(wanted.getKey(), wanted.getValue());
         }

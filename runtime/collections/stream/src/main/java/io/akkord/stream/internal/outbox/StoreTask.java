@@ -77,13 +77,14 @@ public record StoreTask(
         }
         List<Segment.ReadSlice> slices = new ArrayList<>();
         if (records.keys().size() < records.values().size()) {
-            plan.sources().forEach((id, own) -> own.slices().stream()
-                    .filter(Slice::hasRecords)
-                    .forEach(slice -> slices.add(new Segment.ReadSlice(
-                            id,
-                            slice.rank(),
-                            Objects.requireNonNull(sources.get(id)).describe(slice.range()),
-                            slice.range()))));
+            plan.sources()
+                    .forEach((id, own) -> own.slices().stream()
+                            .filter(Slice::hasRecords)
+                            .forEach(slice -> slices.add(new Segment.ReadSlice(
+                                    id,
+                                    slice.rank(),
+                                    Objects.requireNonNull(sources.get(id)).describe(slice.range()),
+                                    slice.range()))));
         }
         return List.of(Segment.store(folder, plan.number(), new Segment.Content(records, slices)));
     }

@@ -102,15 +102,17 @@ final class AvroDatum {
             case STRING -> isText ? new Utf8(UnicodeText.toUtf8("the string", text)) : null;
             case ENUM -> schema.hasEnumSymbol(text) ? new GenericData.EnumSymbol(schema, text) : null;
             case BYTES -> bytes(value).map(ByteBuffer::wrap).orElse(null);
-            case FIXED -> bytes(value)
-                    .filter(bytes -> bytes.length == schema.getFixedSize())
-                    .map(bytes -> new GenericData.Fixed(schema, bytes))
-                    .orElse(null);
+            case FIXED ->
+                bytes(value)
+                        .filter(bytes -> bytes.length == schema.getFixedSize())
+                        .map(bytes -> new GenericData.Fixed(schema, bytes))
+                        .orElse(null);
             case ARRAY -> value instanceof Collection<?> all ? elements(all, schema.getElementType()) : null;
             case MAP -> value instanceof Map<?, ?> all ? entries(all, schema.getValueType()) : null;
-            case RECORD -> AvroFields.of(value, schema)
-                    .map(fields -> record(fields, schema))
-                    .orElse(null);
+            case RECORD ->
+                AvroFields.of(value, schema)
+                        .map(fields -> record(fields, schema))
+                        .orElse(null);
             case UNION -> branch(value, schema);
         };
     }

@@ -70,8 +70,8 @@ record RegistryHttp(String url, RegistrySettings settings) {
         }
         throw new StreamException(problem
                 + switch (status) {
-                    case 401,
-                            403 -> "; check basic.auth.user.info or bearer.auth.token in the file passed to withSettings";
+                    case 401, 403 ->
+                        "; check basic.auth.user.info or bearer.auth.token in the file passed to withSettings";
                     case 409, 422 -> "; use a schema that is valid and compatible with the subject";
                     default -> "; check the URL, the subject and auto.register.schemas";
                 });

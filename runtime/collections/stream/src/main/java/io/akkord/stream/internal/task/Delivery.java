@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 public record Delivery(List<List<Object>> records, Dropped dropped) {
 
     /** What the tasks of one stage send along an edge to a sink. */
-    public record Feed(int output, boolean isFromSource, @Added Optional<Boolean> arrivalOrder) {
+    public record Feed(
+            int output, boolean isFromSource, @Added Optional<Boolean> arrivalOrder) {
         public Feed(int output, boolean isFromSource, boolean isInArrivalOrder) {
             this(output, isFromSource, AddedValues.unlessFalse(isInArrivalOrder));
         }

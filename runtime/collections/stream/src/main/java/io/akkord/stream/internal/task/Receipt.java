@@ -69,7 +69,8 @@ public record Receipt(
     public record SinkState(String name, BatchId next, StatefulSink.State state) {}
 
     /** There is work when the watermarks of all these sources have passed the time, or when the clock has reached it. */
-    public record Alarm(List<Integer> sources, long time, @Added Optional<Boolean> byClock) {
+    public record Alarm(
+            List<Integer> sources, long time, @Added Optional<Boolean> byClock) {
         public Alarm(List<Integer> sources, long time, boolean isByClock) {
             this(sources, time, AddedValues.unlessFalse(isByClock));
         }

@@ -24,7 +24,10 @@ import java.util.Optional;
  *     the check, so a sink that is away need not be waited for
  */
 public record RestoreCheck(
-        String series, List<Job.Output> outputs, boolean acceptsDuplicates, @Added Optional<Integer> outboxSinks) {
+        String series,
+        List<Job.Output> outputs,
+        boolean acceptsDuplicates,
+        @Added Optional<Integer> outboxSinks) {
 
     /** Batches are further apart than this, so numbers that are taken from the clock exceed all earlier ones. */
     private static final int MILLIS_PER_NUMBER = 10;

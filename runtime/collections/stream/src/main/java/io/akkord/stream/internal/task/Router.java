@@ -177,9 +177,11 @@ final class Router {
             this.key = edge.key().get();
             this.value = edge.value().get();
             KeyedOperator operator = routing.hasOutbox() ? edge.operator().atVersion4() : edge.operator();
-            this.sender = operator.sender(edge.stage(), event -> partitions
-                    .get(StateKey.partitionOf(event.key(), partitions.size()))
-                    .add(event));
+            this.sender = operator.sender(
+                    edge.stage(),
+                    event -> partitions
+                            .get(StateKey.partitionOf(event.key(), partitions.size()))
+                            .add(event));
         }
 
         @Override

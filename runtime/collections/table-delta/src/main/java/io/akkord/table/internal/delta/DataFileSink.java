@@ -142,20 +142,18 @@ public record DataFileSink(DeltaWrite write, TableDefinition table, List<Check> 
             throw new TableException(
                     subject + " has the type " + type + "; partition by numbers, texts, dates or times");
         }
-        String text =
-                switch (type) {
-                    case "TIMESTAMP WITH TIME ZONE" -> "strftime(make_timestamp(epoch_us(" + name
-                            + ")), '%Y-%m-%dT%H:%M:%S.%fZ')";
-                    case "TIMESTAMP" -> "strftime(" + name + ", '%Y-%m-%d %H:%M:%S.%f')";
-                    default -> name + "::VARCHAR";
-                };
-        String isLost =
-                switch (type) {
-                    case "VARCHAR" -> name + " = ''";
-                    case "FLOAT", "DOUBLE" -> "NOT isfinite(" + name + ")";
-                    case "DATE", "TIMESTAMP", "TIMESTAMP WITH TIME ZONE" -> "year(" + name + ") NOT BETWEEN 1 AND 9999";
-                    default -> "false";
-                };
+        String text = switch (type) {
+            case "TIMESTAMP WITH TIME ZONE" ->
+                "strftime(make_timestamp(epoch_us(" + name + ")), '%Y-%m-%dT%H:%M:%S.%fZ')";
+            case "TIMESTAMP" -> "strftime(" + name + ", '%Y-%m-%d %H:%M:%S.%f')";
+            default -> name + "::VARCHAR";
+        };
+        String isLost = switch (type) {
+            case "VARCHAR" -> name + " = ''";
+            case "FLOAT", "DOUBLE" -> "NOT isfinite(" + name + ")";
+            case "DATE", "TIMESTAMP", "TIMESTAMP WITH TIME ZONE" -> "year(" + name + ") NOT BETWEEN 1 AND 9999";
+            default -> "false";
+        };
         String message = Sql.text(subject + " cannot hold the value '") + " || " + name + "::VARCHAR || "
                 + Sql.text("'; replace it, for example with NULL");
         return "concat('v', " + RowCast.unless(isLost, message, text) + ", 'v')";

@@ -83,13 +83,12 @@ public final class DeltaWriter implements DeltaWrites {
                 requireRealTexts(query.columns(), table, removal, write);
             }
             List<LoggedFile> added = runner.step("rows").compute(query.run(sink));
-            Removal removed =
-                    switch (options.mode()) {
-                        case CREATE, APPEND -> Removal.NONE;
-                        case OVERWRITE, OVERWRITE_SCHEMA -> Removal.ALL;
-                        case REPLACE_WHERE -> base.table().isEmpty() ? Removal.NONE : removal.where(condition);
-                        case MERGE -> removal.matching(options.keys(), added);
-                    };
+            Removal removed = switch (options.mode()) {
+                case CREATE, APPEND -> Removal.NONE;
+                case OVERWRITE, OVERWRITE_SCHEMA -> Removal.ALL;
+                case REPLACE_WHERE -> base.table().isEmpty() ? Removal.NONE : removal.where(condition);
+                case MERGE -> removal.matching(options.keys(), added);
+            };
             Operation operation = options.mode() == Mode.MERGE ? Operation.MERGE : Operation.WRITE;
             return commit(runner, new Change(write, base, table, operation, parameters(options), added, removed));
         });
@@ -167,11 +166,12 @@ public final class DeltaWriter implements DeltaWrites {
                     case CREATE -> Map.of("mode", "ErrorIfExists");
                     case APPEND -> Map.of("mode", "Append");
                     case OVERWRITE, OVERWRITE_SCHEMA -> Map.of("mode", "Overwrite");
-                    case REPLACE_WHERE -> Map.of(
-                            "mode",
-                            "Overwrite",
-                            "predicate",
-                            options.condition().sql());
+                    case REPLACE_WHERE ->
+                        Map.of(
+                                "mode",
+                                "Overwrite",
+                                "predicate",
+                                options.condition().sql());
                     case MERGE -> Map.of("keys", String.join(", ", options.keys()));
                 });
     }

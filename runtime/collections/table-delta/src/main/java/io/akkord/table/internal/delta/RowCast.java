@@ -198,9 +198,10 @@ final class RowCast {
             case "DATE" -> DATE;
             case "TIMESTAMP" -> DATE + "(" + TIME + ")?";
             case "TIMESTAMP WITH TIME ZONE" -> DATE + "(" + TIME + "(Z|[-+]\\d\\d(:?\\d\\d)?)?)?";
-            default -> Value.scale(type)
-                    .map(scale -> "(" + WHOLE + "|[-+]?)(\\.\\d{0," + scale + "}0*)?")
-                    .orElse(".*");
+            default ->
+                Value.scale(type)
+                        .map(scale -> "(" + WHOLE + "|[-+]?)(\\.\\d{0," + scale + "}0*)?")
+                        .orElse(".*");
         };
     }
 

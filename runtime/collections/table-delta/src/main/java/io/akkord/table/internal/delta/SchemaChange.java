@@ -147,13 +147,15 @@ final class SchemaChange {
     private JsonNode newType(SqlType values, String path) {
         ObjectNode type = DeltaLog.JSON.createObjectNode();
         switch (values.kind()) {
-            case LIST -> type.put("type", "array")
-                    .<ObjectNode>set("elementType", newType(values.child(0), path))
-                    .put("containsNull", true);
-            case MAP -> type.put("type", "map")
-                    .<ObjectNode>set("keyType", newType(values.child(0), path))
-                    .<ObjectNode>set("valueType", newType(values.child(1), path))
-                    .put("valueContainsNull", true);
+            case LIST ->
+                type.put("type", "array")
+                        .<ObjectNode>set("elementType", newType(values.child(0), path))
+                        .put("containsNull", true);
+            case MAP ->
+                type.put("type", "map")
+                        .<ObjectNode>set("keyType", newType(values.child(0), path))
+                        .<ObjectNode>set("valueType", newType(values.child(1), path))
+                        .put("valueContainsNull", true);
             case STRUCT -> extend(type.setAll(struct()), values, path);
             case SCALAR, TUPLE -> {
                 return TextNode.valueOf(DeltaSchema.scalarFor(values.toString())

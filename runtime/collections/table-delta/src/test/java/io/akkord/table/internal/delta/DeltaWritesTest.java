@@ -104,11 +104,7 @@ class DeltaWritesTest extends WithDeltaTable {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             1::INTEGER | 2.0 | 2
             1::INTEGER | 2.5 |
             1::INTEGER | 3000000000 |

@@ -41,8 +41,7 @@ class RandomWritesTest extends WithDeltaTable {
             "note > 'éééééééééééééééééééééééééééééééééé2'",
             "seen > '2026-01-01 00:00:00.000020'",
             "ratio < 2.25");
-    private static final String ROWS =
-            """
+    private static final String ROWS = """
             SELECT id, ['New York', 'a/b=50%%+é', NULL, '01'][1 + (hash(id, %1$d) %% 4)::INT] AS city,
                 DATE '2026-01-01' + (hash(%1$d, id) %% 3)::INT AS day, (12345678901234567.89 + id)::DECIMAL(20, 2) AS amount,
                 CASE WHEN id %% 11 > 0 THEN id / 7 END AS ratio, (id / 10)::FLOAT AS small, (%1$d %% 100)::TINYINT AS tiny,
@@ -114,8 +113,9 @@ class RandomWritesTest extends WithDeltaTable {
 
         private void applyTo(Workspace oracle, Operation operation, String rows, String condition) throws SQLException {
             switch (operation) {
-                case MERGE -> oracle.execute("MERGE INTO " + model + " USING (" + rows
-                        + ") USING (id) WHEN MATCHED THEN UPDATE WHEN NOT MATCHED THEN INSERT");
+                case MERGE ->
+                    oracle.execute("MERGE INTO " + model + " USING (" + rows
+                            + ") USING (id) WHEN MATCHED THEN UPDATE WHEN NOT MATCHED THEN INSERT");
                 case DELETE, REPLACE -> oracle.execute("DELETE FROM " + model + " WHERE " + condition);
                 case OVERWRITE -> oracle.execute("DELETE FROM " + model);
                 case APPEND, COMPACT -> {}
@@ -127,10 +127,11 @@ class RandomWritesTest extends WithDeltaTable {
 
         private void applyWithAkkord(Operation operation, TableWriter rows, String condition) {
             switch (operation) {
-                case APPEND -> rows.append()
-                        .mergeSchema()
-                        .partitionBy(keys.isEmpty() ? new String[0] : keys.split(","))
-                        .delta(url);
+                case APPEND ->
+                    rows.append()
+                            .mergeSchema()
+                            .partitionBy(keys.isEmpty() ? new String[0] : keys.split(","))
+                            .delta(url);
                 case MERGE -> rows.merge("id").delta(url);
                 case REPLACE -> rows.replaceWhere(condition).delta(url);
                 case DELETE -> DeltaTable.forPath(tables, url).delete(condition);

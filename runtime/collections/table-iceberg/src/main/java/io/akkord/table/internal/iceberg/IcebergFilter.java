@@ -77,11 +77,12 @@ record IcebergFilter(Schema read, Schema current) {
                 case INTEGER -> Optional.of(number.intValueExact());
                 case LONG -> Optional.of(number.longValueExact());
                 case DECIMAL -> Optional.of(number.setScale(((Types.DecimalType) type).scale()));
-                case DATE -> Optional.of(
-                        number.divide(BigDecimal.valueOf(Value.SECONDS_A_DAY)).intValueExact());
+                case DATE ->
+                    Optional.of(number.divide(BigDecimal.valueOf(Value.SECONDS_A_DAY))
+                            .intValueExact());
                 case TIMESTAMP -> Optional.of(number.movePointRight(6).longValueExact());
-                case FLOAT -> Optional.of(number.doubleValue())
-                        .filter(real -> real != 0 && real == (double) real.floatValue());
+                case FLOAT ->
+                    Optional.of(number.doubleValue()).filter(real -> real != 0 && real == (double) real.floatValue());
                 case DOUBLE -> Optional.of(number.doubleValue()).filter(real -> real != 0);
                 case STRING -> Optional.of(value.asText());
                 default -> Optional.empty();

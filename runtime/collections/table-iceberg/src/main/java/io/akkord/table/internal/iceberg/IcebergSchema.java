@@ -62,24 +62,21 @@ final class IcebergSchema {
                     SqlType.Kind.valueOf(type.typeId().name()),
                     fields(type.asNestedType().fields()));
         }
-        String scalar =
-                switch (type.typeId()) {
-                    case BOOLEAN, INTEGER, FLOAT, DOUBLE, DATE, TIME, UUID -> type.typeId()
-                            .name();
-                    case UNKNOWN -> "INTEGER";
-                    case LONG -> "BIGINT";
-                    case STRING -> "VARCHAR";
-                    case FIXED, BINARY -> "BLOB";
-                    case TIMESTAMP -> ((Types.TimestampType) type).shouldAdjustToUTC()
-                            ? "TIMESTAMP WITH TIME ZONE"
-                            : "TIMESTAMP";
-                    case TIMESTAMP_NANO -> ((Types.TimestampNanoType) type).shouldAdjustToUTC()
-                            ? "TIMESTAMPTZ_NS"
-                            : "TIMESTAMP_NS";
-                    case DECIMAL -> "DECIMAL(" + ((Types.DecimalType) type).precision() + ","
-                            + ((Types.DecimalType) type).scale() + ")";
-                    default -> "";
-                };
+        String scalar = switch (type.typeId()) {
+            case BOOLEAN, INTEGER, FLOAT, DOUBLE, DATE, TIME, UUID ->
+                type.typeId().name();
+            case UNKNOWN -> "INTEGER";
+            case LONG -> "BIGINT";
+            case STRING -> "VARCHAR";
+            case FIXED, BINARY -> "BLOB";
+            case TIMESTAMP ->
+                ((Types.TimestampType) type).shouldAdjustToUTC() ? "TIMESTAMP WITH TIME ZONE" : "TIMESTAMP";
+            case TIMESTAMP_NANO ->
+                ((Types.TimestampNanoType) type).shouldAdjustToUTC() ? "TIMESTAMPTZ_NS" : "TIMESTAMP_NS";
+            case DECIMAL ->
+                "DECIMAL(" + ((Types.DecimalType) type).precision() + "," + ((Types.DecimalType) type).scale() + ")";
+            default -> "";
+        };
         return scalar.isEmpty() ? TableField.refused(name, "the type " + type) : TableField.scalar(name, scalar);
     }
 

@@ -85,16 +85,16 @@ final class AvroColumns {
         }
         hasWideDecimal |= ScalarTypes.isTooWide(schema);
         enclosing.push(schema);
-        AvroType type =
-                switch (schema.getType()) {
-                    case RECORD -> schema.getFields().isEmpty()
-                            ? AvroType.text("VARCHAR", in -> "{}")
-                            : struct(fieldNames(schema), fieldTypes(schema));
-                    case ARRAY -> list(typeOf(schema.getElementType()));
-                    case MAP -> map(typeOf(schema.getValueType()));
-                    case UNION -> union(schema.getTypes());
-                    default -> ScalarTypes.of(schema);
-                };
+        AvroType type = switch (schema.getType()) {
+            case RECORD ->
+                schema.getFields().isEmpty()
+                        ? AvroType.text("VARCHAR", in -> "{}")
+                        : struct(fieldNames(schema), fieldTypes(schema));
+            case ARRAY -> list(typeOf(schema.getElementType()));
+            case MAP -> map(typeOf(schema.getValueType()));
+            case UNION -> union(schema.getTypes());
+            default -> ScalarTypes.of(schema);
+        };
         enclosing.pop();
         return type;
     }

@@ -25,11 +25,12 @@ record AvroDefaults(Map<String, Boolean> fields) {
 
     private void add(Schema schema, String prefix) {
         switch (schema.getType()) {
-            case RECORD -> schema.getFields().forEach(field -> {
-                String path = prefix + ColumnNames.key(field.name());
-                fields.put(path, field.hasDefaultValue() && !JsonProperties.NULL_VALUE.equals(field.defaultVal()));
-                add(field.schema(), path + ".");
-            });
+            case RECORD ->
+                schema.getFields().forEach(field -> {
+                    String path = prefix + ColumnNames.key(field.name());
+                    fields.put(path, field.hasDefaultValue() && !JsonProperties.NULL_VALUE.equals(field.defaultVal()));
+                    add(field.schema(), path + ".");
+                });
             case ARRAY -> add(schema.getElementType(), prefix);
             case MAP -> add(schema.getValueType(), prefix);
             case UNION -> schema.getTypes().forEach(branch -> add(branch, prefix));

@@ -41,22 +41,23 @@ final class ScalarTypes {
         String logical =
                 schema.getLogicalType() == null ? "" : schema.getLogicalType().getName();
         return switch (schema.getType()) {
-            case BOOLEAN -> AvroType.text(
-                    "BOOLEAN", in -> Boolean.toString(in.decoder().readBoolean()));
+            case BOOLEAN ->
+                AvroType.text("BOOLEAN", in -> Boolean.toString(in.decoder().readBoolean()));
             case INT, LONG -> whole(schema, logical);
-            case FLOAT -> AvroType.text(
-                            "FLOAT", in -> Float.toString(in.decoder().readFloat()))
-                    .staged(
-                            Encoding.DOUBLE,
-                            (in, out) -> out.addDouble(in.decoder().readFloat()));
-            case DOUBLE -> AvroType.text(
-                            "DOUBLE", in -> Double.toString(in.decoder().readDouble()))
-                    .staged(
-                            Encoding.DOUBLE,
-                            (in, out) -> out.addDouble(in.decoder().readDouble()));
-            case STRING -> logical.equals("uuid")
-                    ? AvroType.text("UUID", in -> UUID.fromString(in.text()).toString())
-                    : AvroType.text("VARCHAR", AvroInput::text);
+            case FLOAT ->
+                AvroType.text("FLOAT", in -> Float.toString(in.decoder().readFloat()))
+                        .staged(
+                                Encoding.DOUBLE,
+                                (in, out) -> out.addDouble(in.decoder().readFloat()));
+            case DOUBLE ->
+                AvroType.text("DOUBLE", in -> Double.toString(in.decoder().readDouble()))
+                        .staged(
+                                Encoding.DOUBLE,
+                                (in, out) -> out.addDouble(in.decoder().readDouble()));
+            case STRING ->
+                logical.equals("uuid")
+                        ? AvroType.text("UUID", in -> UUID.fromString(in.text()).toString())
+                        : AvroType.text("VARCHAR", AvroInput::text);
             case ENUM -> AvroType.text("VARCHAR", in -> in.oneOf(schema.getEnumSymbols()));
             case BYTES, FIXED -> binary(schema, logical);
             default -> NULL;
@@ -70,24 +71,26 @@ final class ScalarTypes {
         ChronoUnit unit =
                 logical.endsWith("nanos") ? ChronoUnit.NANOS : toMicros == 1 ? ChronoUnit.MICROS : ChronoUnit.MILLIS;
         return switch (logical) {
-            case "date" -> AvroType.text("DATE", in -> DAY.format(LocalDate.ofEpochDay(in.whole(schema))))
-                    .staged(Encoding.DATE, (in, out) -> out.addInt((int) in.whole(schema)));
-            case "time-millis", "time-micros" -> AvroType.text(
-                    "TIME",
-                    in -> DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(
-                            Duration.of(in.whole(schema), unit).toNanos())));
-            case "timestamp-millis", "timestamp-micros" -> AvroType.text(
-                            "TIMESTAMP WITH TIME ZONE", in -> timestamp(in, unit) + "+00")
-                    .staged(Encoding.INSTANT, scaled);
-            case "local-timestamp-millis", "local-timestamp-micros" -> AvroType.text(
-                            "TIMESTAMP", in -> timestamp(in, unit))
-                    .staged(Encoding.TIMESTAMP, scaled);
+            case "date" ->
+                AvroType.text("DATE", in -> DAY.format(LocalDate.ofEpochDay(in.whole(schema))))
+                        .staged(Encoding.DATE, (in, out) -> out.addInt((int) in.whole(schema)));
+            case "time-millis", "time-micros" ->
+                AvroType.text(
+                        "TIME",
+                        in -> DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(
+                                Duration.of(in.whole(schema), unit).toNanos())));
+            case "timestamp-millis", "timestamp-micros" ->
+                AvroType.text("TIMESTAMP WITH TIME ZONE", in -> timestamp(in, unit) + "+00")
+                        .staged(Encoding.INSTANT, scaled);
+            case "local-timestamp-millis", "local-timestamp-micros" ->
+                AvroType.text("TIMESTAMP", in -> timestamp(in, unit)).staged(Encoding.TIMESTAMP, scaled);
             case "timestamp-nanos" -> AvroType.text("TIMESTAMPTZ_NS", in -> timestamp(in, unit) + "+00");
             case "local-timestamp-nanos" -> AvroType.text("TIMESTAMP_NS", in -> timestamp(in, unit));
-            default -> AvroType.text(
-                            schema.getType() == Schema.Type.INT ? "INTEGER" : "BIGINT",
-                            in -> Long.toString(in.whole(schema)))
-                    .staged(Encoding.LONG, (in, out) -> out.addLong(in.whole(schema)));
+            default ->
+                AvroType.text(
+                                schema.getType() == Schema.Type.INT ? "INTEGER" : "BIGINT",
+                                in -> Long.toString(in.whole(schema)))
+                        .staged(Encoding.LONG, (in, out) -> out.addLong(in.whole(schema)));
         };
     }
 
@@ -106,12 +109,13 @@ final class ScalarTypes {
         }
         return switch (logical) {
             case "uuid" -> AvroType.text("UUID", in -> HexFormat.of().formatHex(in.binary(schema)));
-            case "duration" -> AvroType.text(
-                    "INTERVAL",
-                    in -> interval(ByteBuffer.wrap(in.binary(schema)).order(ByteOrder.LITTLE_ENDIAN)));
-            default -> AvroType.text(
-                            "BLOB", in -> HexFormat.of().withPrefix("\\x").formatHex(in.binary(schema)))
-                    .staged(Encoding.BYTES, (in, out) -> out.addBytes(in.binary(schema)));
+            case "duration" ->
+                AvroType.text(
+                        "INTERVAL",
+                        in -> interval(ByteBuffer.wrap(in.binary(schema)).order(ByteOrder.LITTLE_ENDIAN)));
+            default ->
+                AvroType.text("BLOB", in -> HexFormat.of().withPrefix("\\x").formatHex(in.binary(schema)))
+                        .staged(Encoding.BYTES, (in, out) -> out.addBytes(in.binary(schema)));
         };
     }
 

@@ -28,8 +28,8 @@ public final class ArrayRows {
             case LONG -> "BIGINT";
             case FLOAT -> "FLOAT";
             case DOUBLE -> "DOUBLE";
-            case COMPLEX -> throw new TableException(
-                    "no column holds complex numbers; convert the real and the imaginary parts");
+            case COMPLEX ->
+                throw new TableException("no column holds complex numbers; convert the real and the imaginary parts");
         };
     }
 

@@ -40,9 +40,10 @@ public final class Conformed {
             case SCALAR -> scalar(value, type);
             case LIST -> list(Fields.elements(value).orElseThrow(() -> misfit(value, type)), type.child(0));
             case STRUCT -> struct(Fields.of(value).orElseThrow(() -> misfit(value, type)), type);
-            case MAP -> map(
-                    value instanceof Map<?, ?> map ? map : Fields.of(value).orElseThrow(() -> misfit(value, type)),
-                    type);
+            case MAP ->
+                map(
+                        value instanceof Map<?, ?> map ? map : Fields.of(value).orElseThrow(() -> misfit(value, type)),
+                        type);
             case TUPLE -> throw new TableException("a Java value cannot become a " + type + "; name its fields");
         };
     }

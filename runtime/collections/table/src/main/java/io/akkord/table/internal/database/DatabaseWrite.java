@@ -60,8 +60,9 @@ public record DatabaseWrite(TargetTable destination, String id, boolean existed,
     /** Returns whether the destination exists now. This method must be called in a task. */
     public boolean hasTable() throws IOException {
         try (Transactions database = Transactions.open(destination.database())) {
-            return database.read("looking for a table", sql -> sql.columnsOf(destination.table())
-                    .isPresent());
+            return database.read(
+                    "looking for a table",
+                    sql -> sql.columnsOf(destination.table()).isPresent());
         }
     }
 

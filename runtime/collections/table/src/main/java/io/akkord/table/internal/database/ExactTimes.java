@@ -37,9 +37,10 @@ record ExactTimes(TargetColumn column, String type, ZoneId zone, boolean isUtc) 
         return switch (type) {
             case "interval" -> interval(value);
             case "time", "timetz" -> timeOfDay(value);
-            default -> isPostgres() && (EARLIEST.contains(value) || LATEST.contains(value))
-                    ? (LATEST.contains(value) ? "infinity" : "-infinity")
-                    : timestamp(value instanceof String text ? TimesOfTexts.parse(text) : value);
+            default ->
+                isPostgres() && (EARLIEST.contains(value) || LATEST.contains(value))
+                        ? (LATEST.contains(value) ? "infinity" : "-infinity")
+                        : timestamp(value instanceof String text ? TimesOfTexts.parse(text) : value);
         };
     }
 

@@ -100,16 +100,18 @@ final class ExactValues {
         return switch (kind) {
             case WHOLE -> withScale(value, 0).toBigIntegerExact().toString();
             case MONEY -> withScale(value, 2);
-            case DECIMAL -> isInfinite(value)
-                    ? infinite(value)
-                    : column.precision() == 0 ? number(value) : withScale(value, scale());
+            case DECIMAL ->
+                isInfinite(value)
+                        ? infinite(value)
+                        : column.precision() == 0 ? number(value) : withScale(value, scale());
             case FLOAT, DOUBLE -> isInfinite(value) ? infinite(value) : floating(value);
             case BOOLEAN -> truth(value);
             case TIME -> times.of(value);
             case TEXT -> withinLength(text(value));
-            case BYTES -> value instanceof byte[] || (value instanceof UUID && column.precision() == 16)
-                    ? value
-                    : text(value).getBytes(StandardCharsets.UTF_8);
+            case BYTES ->
+                value instanceof byte[] || (value instanceof UUID && column.precision() == 16)
+                        ? value
+                        : text(value).getBytes(StandardCharsets.UTF_8);
             case OTHER -> other(value);
         };
     }

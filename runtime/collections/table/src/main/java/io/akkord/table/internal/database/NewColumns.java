@@ -52,7 +52,7 @@ record NewColumns(DatabaseSql sql, List<Column> columns, List<String> keys) {
                 : "LONGTEXT CHARACTER SET utf8mb4";
         return switch (type.kind() == SqlType.Kind.SCALAR ? type.text() : "JSON") {
             case "BIGNUM" -> "DECIMAL(65,0)";
-                // The server shows only six digits of a FLOAT.
+            // The server shows only six digits of a FLOAT.
             case "FLOAT" -> "DOUBLE";
             case "BLOB" -> isKey ? "VARBINARY(" + length + ")" : "LONGBLOB";
             case "TIME", "TIME_NS" -> "TIME(6)";

@@ -51,14 +51,15 @@ final class CellWriter {
         if (ignoresErrors) {
             return;
         }
-        String problem =
-                switch (cell.kind()) {
-                    case UNCALCULATED -> "is a formula that was saved without its result; open and save the workbook in a spreadsheet program";
-                    case ERROR -> "is an error in the workbook; correct it, set all_varchar = true to see it as text";
-                    default -> "is not a valid " + type.name()
-                            + ", or its notation is unknown; set another type, or set decimal_separator,"
-                            + " date_order or date_format";
-                };
+        String problem = switch (cell.kind()) {
+            case UNCALCULATED ->
+                "is a formula that was saved without its result; open and save the workbook in a spreadsheet program";
+            case ERROR -> "is an error in the workbook; correct it, set all_varchar = true to see it as text";
+            default ->
+                "is not a valid " + type.name()
+                        + ", or its notation is unknown; set another type, or set decimal_separator,"
+                        + " date_order or date_format";
+        };
         throw new TableException("%s, column %s: %s %s, or set ignore_errors = true to read such cells as null"
                 .formatted(place, ColumnNames.quoted(name), cell, problem));
     }

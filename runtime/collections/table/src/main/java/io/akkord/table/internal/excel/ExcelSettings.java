@@ -49,12 +49,11 @@ record ExcelSettings(
                         type.isNumber() == (given == Convention.DECIMAL_POINT || given == Convention.DECIMAL_COMMA))
                 .findFirst()
                 .orElse(Convention.NEUTRAL);
-        String pattern =
-                switch (type.kind()) {
-                    case DATE -> typing.dateFormat();
-                    case TIMESTAMP, INSTANT -> typing.timestampFormat();
-                    default -> "";
-                };
+        String pattern = switch (type.kind()) {
+            case DATE -> typing.dateFormat();
+            case TIMESTAMP, INSTANT -> typing.timestampFormat();
+            default -> "";
+        };
         return new CellFormat(type, convention, pattern, true);
     }
 }

@@ -121,8 +121,8 @@ final class SheetRows {
             case "b" -> cell(Cell.Kind.BOOLEAN, String.valueOf(value.equals("1") || Boolean.parseBoolean(value)));
             case "e" -> cell(Cell.Kind.ERROR, value);
             case "d" -> isoTime(value);
-            default -> throw BadWorkbook.damaged(
-                    "a cell in row " + row + " has the unknown type " + ColumnNames.quoted(type));
+            default ->
+                throw BadWorkbook.damaged("a cell in row " + row + " has the unknown type " + ColumnNames.quoted(type));
         };
     }
 

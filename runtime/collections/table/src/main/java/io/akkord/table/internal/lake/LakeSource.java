@@ -72,9 +72,10 @@ public record LakeSource(String format, String location, List<Option> options)
     }
 
     private static Optional<Instant> time(GivenOptions given, String name) {
-        return given.text(name).map(text -> Value.parse("TIMESTAMPTZ_NS", text)
-                .orElseThrow(() -> GivenOptions.wrong(name, text, "a time such as 2026-01-31 18:00:00+01:00"))
-                .asInstant());
+        return given.text(name)
+                .map(text -> Value.parse("TIMESTAMPTZ_NS", text)
+                        .orElseThrow(() -> GivenOptions.wrong(name, text, "a time such as 2026-01-31 18:00:00+01:00"))
+                        .asInstant());
     }
 
     @Override

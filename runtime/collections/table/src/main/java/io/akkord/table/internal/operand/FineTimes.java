@@ -129,14 +129,13 @@ final class FineTimes {
     /** Returns the floor of a time minus some nanoseconds. Dates and coarser timestamps count as having microseconds. */
     private JsonNode floor(Time time, int earlier, JsonNode column) {
         String digits = Sql.text(String.format(Locale.ROOT, "%03d", time.nanos - earlier));
-        String template =
-                switch (time.type) {
-                    case "TIME" -> "strftime(DATE '2000-01-01' + a, '%H:%M:%S.%f') || " + digits + ", b";
-                    case "TIMESTAMP" -> "strftime(a, '%Y-%m-%d %H:%M:%S.%f') || " + digits
-                            + ", coalesce(NULL::TIMESTAMP, b)";
-                    default -> "strftime(a, '%Y-%m-%d %H:%M:%S.%f') || " + digits
-                            + " || strftime(a, '%z'), coalesce(NULL::TIMESTAMP, b)";
-                };
+        String template = switch (time.type) {
+            case "TIME" -> "strftime(DATE '2000-01-01' + a, '%H:%M:%S.%f') || " + digits + ", b";
+            case "TIMESTAMP" -> "strftime(a, '%Y-%m-%d %H:%M:%S.%f') || " + digits + ", coalesce(NULL::TIMESTAMP, b)";
+            default ->
+                "strftime(a, '%Y-%m-%d %H:%M:%S.%f') || " + digits
+                        + " || strftime(a, '%z'), coalesce(NULL::TIMESTAMP, b)";
+        };
         return syntax.build("cast_to_type(" + template + ")", time.micros, column);
     }
 

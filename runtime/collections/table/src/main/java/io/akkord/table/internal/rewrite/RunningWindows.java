@@ -111,11 +111,12 @@ final class RunningWindows {
     private String byPeers(String function) {
         return switch (function) {
             case "rank" -> shifted("rank()", order);
-            case "percent_rank" -> "(%s - 1) / greatest(%s - 1, 1)"
-                    .formatted(shifted("rank()", order), summaries.total(Extent.ALL, ROWS));
+            case "percent_rank" ->
+                "(%s - 1) / greatest(%s - 1, 1)".formatted(shifted("rank()", order), summaries.total(Extent.ALL, ROWS));
             case "cume_dist" -> shifted(ROWS, order) + " / " + summaries.total(Extent.ALL, ROWS);
-            default -> local("dense_rank()", SortKey.clause(order)) + " + "
-                    + summaries.total(Extent.BEFORE, "count(DISTINCT " + SortKey.asBytes(order) + ")");
+            default ->
+                local("dense_rank()", SortKey.clause(order)) + " + "
+                        + summaries.total(Extent.BEFORE, "count(DISTINCT " + SortKey.asBytes(order) + ")");
         };
     }
 

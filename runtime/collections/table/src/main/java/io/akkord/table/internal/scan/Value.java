@@ -68,9 +68,10 @@ public record Value(BigDecimal number, String bytes) implements Comparable<Value
                 case "BOOLEAN" -> text.matches("true|false") ? of(text.equals("true") ? 1 : 0) : Optional.empty();
                 case "FLOAT" -> of(Float.parseFloat(text));
                 case "DOUBLE" -> of(Double.parseDouble(text));
-                default -> isTime(type)
-                        ? time(type, text)
-                        : scale(type).map(scale -> of(new BigDecimal(text).setScale(scale)));
+                default ->
+                    isTime(type)
+                            ? time(type, text)
+                            : scale(type).map(scale -> of(new BigDecimal(text).setScale(scale)));
             };
         } catch (NumberFormatException | ArithmeticException | DateTimeException unknown) {
             return Optional.empty();

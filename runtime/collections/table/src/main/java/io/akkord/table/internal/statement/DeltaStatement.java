@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses and runs one statement that changes a Delta Lake table. The syntax is Spark's, with the table's URL in single quotes. */
 final class DeltaStatement {
-    static final String FORMS =
-            """
+    static final String FORMS = """
             create [or replace] table [if not exists] 'URL' [partitioned by (COLUMNS)] as QUERY;
             insert [with schema evolution] into 'URL' [by name | (COLUMNS)] [replace where CONDITION] QUERY;
             insert [with schema evolution] overwrite 'URL' [by name | (COLUMNS)] QUERY;

@@ -92,16 +92,15 @@ public record InformationSchema(
 
     private List<Map<String, ?>> rows(String table) {
         Stream<String> all = Stream.concat(tables.stream(), views.keySet().stream());
-        Stream<Map<String, ?>> rows =
-                switch (table) {
-                    case "schemata", "duckdb_schemas", "duckdb_databases" -> Stream.of(COMMON);
-                    case "tables" -> all.map(name -> about(name, Map.of()));
-                    case "duckdb_tables" -> tables.stream().map(name -> about(name, Map.of()));
-                    case "views", "duckdb_views" -> views.keySet().stream().map(name -> about(name, Map.of()));
-                    case "columns" -> all.flatMap(name -> columnsOf(name, "YES", "NEVER"));
-                    case "duckdb_columns" -> all.flatMap(name -> columnsOf(name, "true", "false"));
-                    default -> Stream.empty();
-                };
+        Stream<Map<String, ?>> rows = switch (table) {
+            case "schemata", "duckdb_schemas", "duckdb_databases" -> Stream.of(COMMON);
+            case "tables" -> all.map(name -> about(name, Map.of()));
+            case "duckdb_tables" -> tables.stream().map(name -> about(name, Map.of()));
+            case "views", "duckdb_views" -> views.keySet().stream().map(name -> about(name, Map.of()));
+            case "columns" -> all.flatMap(name -> columnsOf(name, "YES", "NEVER"));
+            case "duckdb_columns" -> all.flatMap(name -> columnsOf(name, "true", "false"));
+            default -> Stream.empty();
+        };
         return rows.toList();
     }
 

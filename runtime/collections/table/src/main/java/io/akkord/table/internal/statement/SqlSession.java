@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Interprets statements, and keeps what they define. Only queries and macros reach an engine. For one thread at a time. */
 public final class SqlSession implements AutoCloseable {
 
-    public static final String STATEMENTS =
-            """
+    public static final String STATEMENTS = """
             select ... from 'sales/*.csv';       Queries CSV, JSON or Parquet files, directories or patterns.
             describe QUERY;  describe 'FILE';    Lists the columns and their types.
             summarize QUERY;  summarize 'FILE';  Shows the count, minimum, maximum and mean of each column.

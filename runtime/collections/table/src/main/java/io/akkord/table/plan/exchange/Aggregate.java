@@ -102,8 +102,8 @@ public record Aggregate(
     private boolean hasMerge() {
         return switch (family()) {
             case QUANTILE, OTHER -> false;
-            case POSITIONAL, ARG_EXTREME, IDEMPOTENT, SKETCH -> isIdempotent()
-                    || (!call.isVolatile() && hasConstantOption());
+            case POSITIONAL, ARG_EXTREME, IDEMPOTENT, SKETCH ->
+                isIdempotent() || (!call.isVolatile() && hasConstantOption());
             default -> true;
         };
     }
@@ -111,8 +111,9 @@ public record Aggregate(
     /** Whether an argument such as the length of the resulting list is the same for all rows. */
     private boolean hasConstantOption() {
         int values = family() == Family.ARG_EXTREME ? 2 : 1;
-        return arguments.stream().skip(values).allMatch(option -> option.fields()
-                .isEmpty());
+        return arguments.stream()
+                .skip(values)
+                .allMatch(option -> option.fields().isEmpty());
     }
 
     public boolean dependsOnOrder() {

@@ -160,8 +160,8 @@ final class BranchedAggregation {
         Fragment met = stages.colocate(
                 sent.reading("(" + Sql.with(List.of(entry), sent.sql()) + ")"), Expression.of(keysAnd(distinctValues)));
         Fragment received = Fragment.stacking(IntStream.range(0, branches.size())
-                .mapToObj(
-                        i -> branches.get(i).received().apply(met.where(Expression.text(number.sql() + " = " + i), 1)))
+                .mapToObj(i ->
+                        branches.get(i).received().apply(met.where(Expression.text(number.sql() + " = " + i), 1)))
                 .toList());
         return received.spread(distinctValues.isEmpty() ? met.spread() : received.spread())
                 .expecting(Math.min(met.rows(), grouping.groups(input) * branches.size() * met.partitions()));

@@ -92,8 +92,7 @@ public record Join(Kind kind, boolean isAsOf, Expression condition, List<Key> ke
                 SELECT * EXCLUDE (asof_partner, asof_row)
                 FROM (SELECT asof_left.*, asof_row AS asof_partner FROM (FROM %s) asof_left
                 ASOF %s JOIN asof_right ON %s)
-                %s JOIN asof_right ON asof_partner = asof_row)"""
-                .formatted(right, left, kind == Kind.FULL ? Kind.LEFT : Kind.INNER, condition.sql(), kind);
+                %s JOIN asof_right ON asof_partner = asof_row)""".formatted(right, left, kind == Kind.FULL ? Kind.LEFT : Kind.INNER, condition.sql(), kind);
     }
 
     /** How many rows are expected, if the fewer keys of one side are all among those of the other. */

@@ -41,17 +41,16 @@ final class Partials {
 
     /** @param call one that {@linkplain Aggregate#hasParts has parts} */
     String merge(Aggregate call) {
-        String merged =
-                switch (call.family()) {
-                    case GROUPING -> call.call().sql();
-                    case COUNT, SUM -> "sum(" + part(call.call()) + ")";
-                    case IDEMPOTENT -> call.isIdempotent() ? byItself(call) : extremes(call);
-                    case ASSOCIATIVE -> byItself(call);
-                    case POSITIONAL -> byItself(call) + ofPartsWithRows(call);
-                    case ARG_EXTREME -> argExtreme(call);
-                    case STATE, SKETCH -> byState(call);
-                    case QUANTILE, OTHER -> throw new IllegalArgumentException(call.function() + " has no parts");
-                };
+        String merged = switch (call.family()) {
+            case GROUPING -> call.call().sql();
+            case COUNT, SUM -> "sum(" + part(call.call()) + ")";
+            case IDEMPOTENT -> call.isIdempotent() ? byItself(call) : extremes(call);
+            case ASSOCIATIVE -> byItself(call);
+            case POSITIONAL -> byItself(call) + ofPartsWithRows(call);
+            case ARG_EXTREME -> argExtreme(call);
+            case STATE, SKETCH -> byState(call);
+            case QUANTILE, OTHER -> throw new IllegalArgumentException(call.function() + " has no parts");
+        };
         String countType = call.function().equals("regr_count") ? "UINTEGER" : "BIGINT";
         return call.isCount() ? Sql.cast("coalesce(" + merged + ", 0)", countType) : merged;
     }

@@ -35,13 +35,11 @@ public final class Dialect {
 
     private static final Set<String> OPERATORS = Set.of("+", "-", "*", "/", "%", "||");
     private static final Set<String> CATALOG = Set.of("duckdb_tables", "duckdb_views", "duckdb_columns");
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
         {"statements": [{"node": {"type": "SELECT_NODE", "cte_map": {}, "from_table": {"type": "EMPTY"},
           "aggregate_handling": "STANDARD_HANDLING", "select_list": [%s]}}]}""";
 
-    static final String FUNCTIONS =
-            """
+    static final String FUNCTIONS = """
         SELECT DISTINCT if(function_type = 'aggregate', 'aggregate ', 'volatile ') || function_name FROM duckdb_functions()
         WHERE function_type = 'aggregate' OR stability = 'VOLATILE' AND function_name <> 'error' OR function_name = 'age'""";
 

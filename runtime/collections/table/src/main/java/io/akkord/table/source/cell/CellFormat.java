@@ -27,9 +27,8 @@ public record CellFormat(CellType type, Convention convention, String pattern, b
             case TEXT -> Cells::readText;
             case BOOLEAN -> this::readBoolean;
             case INTEGER, DECIMAL, FLOATING -> new NumberReader(this);
-            case DATE, TIME, TIMESTAMP, INSTANT -> pattern.isEmpty()
-                    ? new DateTimeReader(this)
-                    : new PatternReader(type, pattern);
+            case DATE, TIME, TIMESTAMP, INSTANT ->
+                pattern.isEmpty() ? new DateTimeReader(this) : new PatternReader(type, pattern);
         };
     }
 
@@ -73,9 +72,10 @@ public record CellFormat(CellType type, Convention convention, String pattern, b
             return Stream.empty();
         }
         byte[] text = value.getBytes(StandardCharsets.UTF_8);
-        return type.conventions().stream().filter(order -> new CellFormat(type, order, pattern, isGiven)
-                .reader()
-                .read(text, 0, text.length, new ColumnBuffer()));
+        return type.conventions().stream()
+                .filter(order -> new CellFormat(type, order, pattern, isGiven)
+                        .reader()
+                        .read(text, 0, text.length, new ColumnBuffer()));
     }
 
     private String optionForForm() {

@@ -53,8 +53,8 @@ public record CellType(String name, Kind kind, int precision, int scale) {
             case "DATE" -> new CellType(name, Kind.DATE, 0, 0);
             case "TIME" -> new CellType(name, Kind.TIME, 0, 0);
             case "TIMESTAMP", "DATETIME" -> new CellType("TIMESTAMP", Kind.TIMESTAMP, 0, 0);
-            case "TIMESTAMPTZ", "TIMESTAMP WITH TIME ZONE" -> new CellType(
-                    "TIMESTAMP WITH TIME ZONE", Kind.INSTANT, 0, 0);
+            case "TIMESTAMPTZ", "TIMESTAMP WITH TIME ZONE" ->
+                new CellType("TIMESTAMP WITH TIME ZONE", Kind.INSTANT, 0, 0);
             case "DECIMAL", "NUMERIC" -> decimal("DECIMAL(18,3)");
             default -> name.matches("(VAR)?CHAR *\\(\\d+\\)") ? VARCHAR : decimal(name);
         };

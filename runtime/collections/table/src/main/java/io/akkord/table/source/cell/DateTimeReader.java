@@ -11,12 +11,11 @@ final class DateTimeReader implements CellReader {
 
     DateTimeReader(CellFormat format) {
         kind = format.type().kind();
-        TimeParser.DateOrder order =
-                switch (format.convention()) {
-                    case DAY_FIRST -> TimeParser.DateOrder.DAY_FIRST;
-                    case MONTH_FIRST -> TimeParser.DateOrder.MONTH_FIRST;
-                    default -> TimeParser.DateOrder.UNKNOWN;
-                };
+        TimeParser.DateOrder order = switch (format.convention()) {
+            case DAY_FIRST -> TimeParser.DateOrder.DAY_FIRST;
+            case MONTH_FIRST -> TimeParser.DateOrder.MONTH_FIRST;
+            default -> TimeParser.DateOrder.UNKNOWN;
+        };
         parser = new TimeParser(TimeParser.Kind.valueOf(kind.name()), order, format.isGiven());
     }
 

@@ -68,12 +68,11 @@ public record Typing(List<Column> types, List<Convention> conventions, String da
         Stream<Convention> open = Stream.concat(Stream.of(Convention.NEUTRAL), type.conventions().stream());
         Stream<CellFormat> usual = (settled.isEmpty() ? open : settled.stream())
                 .map(convention -> new CellFormat(type, convention, "", isGiven));
-        String pattern =
-                switch (type.kind()) {
-                    case DATE -> dateFormat;
-                    case TIMESTAMP, INSTANT -> timestampFormat;
-                    default -> "";
-                };
+        String pattern = switch (type.kind()) {
+            case DATE -> dateFormat;
+            case TIMESTAMP, INSTANT -> timestampFormat;
+            default -> "";
+        };
         return pattern.isEmpty()
                 ? usual
                 : Stream.concat(Stream.of(new CellFormat(type, Convention.NEUTRAL, pattern, isGiven)), usual);

@@ -129,8 +129,9 @@ enum Quoting {
         return lines.stream().allMatch(cells -> cells.length == row.cells())
                 && (delimiter.pattern().equals("\t")
                         || (lines.stream().skip(1).noneMatch(cells -> cells[1].startsWith(" "))
-                                && IntStream.range(0, row.cells()).anyMatch(column -> lines.stream()
-                                        .allMatch(cells -> Cells.looksLikeValue(cells[column])))));
+                                && IntStream.range(0, row.cells())
+                                        .anyMatch(column -> lines.stream()
+                                                .allMatch(cells -> Cells.looksLikeValue(cells[column])))));
     }
 
     private static Stream<String> cells(Head.Row row, boolean areQuoted) {

@@ -119,17 +119,19 @@ record JdbcColumn(int index, Column column, Optional<CellType> cell, String exac
         switch (type.kind()) {
             case TEXT -> present(row.getString(index), row).ifPresent(out::addText);
             case BOOLEAN -> truth(row).ifPresent(value -> out.addLong(value ? 1 : 0));
-            case INTEGER -> present(row.getBigDecimal(index), row)
-                    .ifPresent(value -> out.addLong(value.longValueExact()));
+            case INTEGER ->
+                present(row.getBigDecimal(index), row).ifPresent(value -> out.addLong(value.longValueExact()));
             case FLOATING -> present(row.getDouble(index), row).ifPresent(out::addDouble);
             case DECIMAL -> present(row.getBigDecimal(index), row).ifPresent(value -> out.addText(exact(value, type)));
-            case DATE -> present(row.getObject(index, LocalDate.class), row)
-                    .ifPresent(value -> out.addInt(days(value)));
+            case DATE ->
+                present(row.getObject(index, LocalDate.class), row).ifPresent(value -> out.addInt(days(value)));
             case TIME -> timeOfDay(row).ifPresent(out::addLong);
-            case TIMESTAMP -> present(row.getObject(index, LocalDateTime.class), row)
-                    .ifPresent(value -> out.addLong(micros(value, ZoneOffset.UTC)));
-            case INSTANT -> present(row.getObject(index, OffsetDateTime.class), row)
-                    .ifPresent(value -> out.addLong(micros(value.toLocalDateTime(), value.getOffset())));
+            case TIMESTAMP ->
+                present(row.getObject(index, LocalDateTime.class), row)
+                        .ifPresent(value -> out.addLong(micros(value, ZoneOffset.UTC)));
+            case INSTANT ->
+                present(row.getObject(index, OffsetDateTime.class), row)
+                        .ifPresent(value -> out.addLong(micros(value.toLocalDateTime(), value.getOffset())));
         }
     }
 

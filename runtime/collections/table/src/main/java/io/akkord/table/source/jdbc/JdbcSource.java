@@ -50,8 +50,9 @@ public record JdbcSource(Database database, String query, Split split) {
         boolean pushesDown = GivenOptions.of(options.given()).flag(PUSHDOWN).orElse(true);
         List<Column> declared = session.compute(Task.call(JdbcSource::describeColumns, source, pushesDown)
                 .impure()
-                .before(ClusterFeature.DATABASE_TABLES, () -> Task.call(JdbcSource::describeQuery, source)
-                        .impure()));
+                .before(
+                        ClusterFeature.DATABASE_TABLES,
+                        () -> Task.call(JdbcSource::describeQuery, source).impure()));
         List<Column> fetched = declared.stream()
                 .map(column -> DatabaseTexts.isFetchedAsText(column) ? new Column(column.name(), "VARCHAR") : column)
                 .toList();

@@ -91,16 +91,15 @@ final class NarrowedQuery {
             return isPlain ? name(test.column()) + (test.wantsNull() ? " IS NULL" : " IS NOT NULL") : TRUE;
         }
         Filter.Comparison comparison = (Filter.Comparison) filter;
-        String operator =
-                switch (comparison.operator()) {
-                    case EQUAL -> " = ";
-                    case NOT_EQUAL -> " <> ";
-                    case LESS -> " < ";
-                    case AT_MOST -> " <= ";
-                    case GREATER -> " > ";
-                    case AT_LEAST -> " >= ";
-                    case STARTS_WITH -> " LIKE ";
-                };
+        String operator = switch (comparison.operator()) {
+            case EQUAL -> " = ";
+            case NOT_EQUAL -> " <> ";
+            case LESS -> " < ";
+            case AT_MOST -> " <= ";
+            case GREATER -> " > ";
+            case AT_LEAST -> " >= ";
+            case STARTS_WITH -> " LIKE ";
+        };
         return literal(comparison)
                 .map(literal -> name(comparison.column()) + operator + literal)
                 .orElse(TRUE);

@@ -71,18 +71,22 @@ final class ChunkBounds {
         ByteBuffer bytes = statistics.binary(number);
         return switch (physical) {
             case BOOLEAN -> Value.of(bytes.get());
-            case INT32 -> integer(
-                    field, BigInteger.valueOf(isUnsigned ? Integer.toUnsignedLong(bytes.getInt()) : bytes.getInt()));
-            case INT64 -> integer(
-                    field,
-                    isUnsigned
-                            ? new BigInteger(Long.toUnsignedString(bytes.getLong()))
-                            : BigInteger.valueOf(bytes.getLong()));
+            case INT32 ->
+                integer(
+                        field,
+                        BigInteger.valueOf(isUnsigned ? Integer.toUnsignedLong(bytes.getInt()) : bytes.getInt()));
+            case INT64 ->
+                integer(
+                        field,
+                        isUnsigned
+                                ? new BigInteger(Long.toUnsignedString(bytes.getLong()))
+                                : BigInteger.valueOf(bytes.getLong()));
             case FLOAT -> Value.of(bytes.getFloat());
             case DOUBLE -> Value.of(bytes.getDouble());
-            case BYTE_ARRAY, FIXED_BYTE_ARRAY -> type.equals("VARCHAR")
-                    ? Optional.of(Value.ofUtf8(bytes))
-                    : integer(field, new BigInteger(bytes.array(), bytes.arrayOffset(), bytes.remaining()));
+            case BYTE_ARRAY, FIXED_BYTE_ARRAY ->
+                type.equals("VARCHAR")
+                        ? Optional.of(Value.ofUtf8(bytes))
+                        : integer(field, new BigInteger(bytes.array(), bytes.arrayOffset(), bytes.remaining()));
             default -> Optional.empty();
         };
     }

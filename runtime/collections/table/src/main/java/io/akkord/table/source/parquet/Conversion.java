@@ -107,14 +107,15 @@ final class Conversion {
         String element = "e" + variables++;
         return Sql.cast(
                 switch (kind) {
-                    case LIST -> "list_transform(%s, lambda %s: %s)"
-                            .formatted(value, element, child(element, from, to, 0));
-                    case MAP -> "map_from_entries(list_transform(map_entries(%s), lambda %s: {'key': %s, 'value': %s}))"
-                            .formatted(
-                                    value,
-                                    element,
-                                    child(element + ".key", from, to, 0),
-                                    child(element + ".value", from, to, 1));
+                    case LIST ->
+                        "list_transform(%s, lambda %s: %s)".formatted(value, element, child(element, from, to, 0));
+                    case MAP ->
+                        "map_from_entries(list_transform(map_entries(%s), lambda %s: {'key': %s, 'value': %s}))"
+                                .formatted(
+                                        value,
+                                        element,
+                                        child(element + ".key", from, to, 0),
+                                        child(element + ".value", from, to, 1));
                     case STRUCT -> struct(value, from, to);
                     default -> value;
                 },

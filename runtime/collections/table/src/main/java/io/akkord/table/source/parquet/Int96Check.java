@@ -65,12 +65,14 @@ record Int96Check(StoredFile file, List<StoredField> stored, BitSet leaves, Path
         }
         return switch (field.type().kind()) {
             case LIST -> inAny(value, children.get(0), depth);
-            case MAP -> inAny("map_keys(" + value + ")", children.get(0), depth) + " OR "
-                    + inAny("map_values(" + value + ")", children.get(1), depth);
-            default -> IntStream.range(0, children.size())
-                    .mapToObj(i ->
-                            hasNanoseconds("struct_extract_at(" + value + ", " + (i + 1) + ")", children.get(i), depth))
-                    .collect(Collectors.joining(" OR "));
+            case MAP ->
+                inAny("map_keys(" + value + ")", children.get(0), depth) + " OR "
+                        + inAny("map_values(" + value + ")", children.get(1), depth);
+            default ->
+                IntStream.range(0, children.size())
+                        .mapToObj(i -> hasNanoseconds(
+                                "struct_extract_at(" + value + ", " + (i + 1) + ")", children.get(i), depth))
+                        .collect(Collectors.joining(" OR "));
         };
     }
 

@@ -63,8 +63,9 @@ final class FileFinder {
         JsonNode common = node.path("cte_map").path("map");
         List<String> known = common.isEmpty()
                 ? outer
-                : Stream.concat(outer.stream(), elements(common).map(table -> table.path("key")
-                                .asText()))
+                : Stream.concat(
+                                outer.stream(),
+                                elements(common).map(table -> table.path("key").asText()))
                         .toList();
         virtual.visit(node);
         String type = node.path("type").asText();

@@ -28,8 +28,10 @@ public final class RowOutput implements SkipListener {
         this.staged = staged;
         this.columns = all.subList(0, all.size() - piece.pathValues().size());
         this.constants = IntStream.range(0, piece.pathValues().size())
-                .mapToObj(i -> piece.pathValues().get(i).flatMap(value -> staged.column(columns.size() + i)
-                        .map(column -> new Constant(column, value.getBytes(StandardCharsets.UTF_8)))))
+                .mapToObj(i -> piece.pathValues()
+                        .get(i)
+                        .flatMap(value -> staged.column(columns.size() + i)
+                                .map(column -> new Constant(column, value.getBytes(StandardCharsets.UTF_8)))))
                 .flatMap(Optional::stream)
                 .toArray(Constant[]::new);
     }
