@@ -63,7 +63,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- Fixed, so that the same sources give the same jars. -->
@@ -75,43 +75,43 @@
     <portable-cbor.version>2.17.3</portable-cbor.version>
     <scala.binary.version>2.13</scala.binary.version>
     <jmh.version>1.37</jmh.version>
-    <asm.version>9.2</asm.version>
+    <asm.version>9.11.1</asm.version>
     <scala.version>2.13.18</scala.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.38</logback.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.10</logback.version>
     <leveldbjni.version>1.8</leveldbjni.version>
-    <hikaricp.version>4.0.3</hikaricp.version>
+    <hikaricp.version>7.1.0</hikaricp.version>
     <akka-management.version>1.4.0</akka-management.version>
     <akka-http.version>10.5.3</akka-http.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <mariadb.version>3.5.6</mariadb.version>
-    <xz.version>1.10</xz.version>
-    <postgresql-server.version>16.6.0</postgresql-server.version>
+    <mariadb.version>4.0.0</mariadb.version>
+    <xz.version>1.13</xz.version>
+    <postgresql-server.version>18.6.0</postgresql-server.version>
     <!-- Set by the profiles of platforms below. -->
     <postgresql-server.platform>linux-amd64</postgresql-server.platform>
     <picocli.version>4.7.7</picocli.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
-    <jline.version>4.6.0</jline.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <jline.version>4.7.1</jline.version>
     <opencv.version>4.13.0-1.5.13</opencv.version>
     <openblas.version>0.3.31-1.5.13</openblas.version>
     <javacpp.version>1.5.13</javacpp.version>
     <pytorch.version>2.10.0-1.5.13</pytorch.version>
-    <onnxruntime.version>1.29.0</onnxruntime.version>
-    <jna.version>5.17.0</jna.version>
+    <onnxruntime.version>1.32.0</onnxruntime.version>
+    <jna.version>5.19.1</jna.version>
     <lightgbm.version>4.3.0-1</lightgbm.version>
     <libsvm.version>3.35</libsvm.version>
     <liblinear.version>2.44</liblinear.version>
-    <duckdb.version>2.0.0.1</duckdb.version>
-    <awssdk.version>2.59.7</awssdk.version>
-    <delta.version>4.4.1</delta.version>
+    <duckdb.version>2.0.1.0</duckdb.version>
+    <awssdk.version>2.61.10</awssdk.version>
+    <delta.version>4.5.0</delta.version>
     <iceberg.version>1.12.0</iceberg.version>
     <roaring.version>1.6.23</roaring.version>
     <brotli.version>0.1.2</brotli.version>
     <opendal.version>0.48.2</opendal.version>
     <hadoop.version>3.5.0</hadoop.version>
-    <tpch.version>1.2</tpch.version>
-    <guava.version>33.4.8-jre</guava.version>
+    <tpch.version>1.4</tpch.version>
+    <guava.version>33.8.0-jre</guava.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <hivemq-client.version>1.4.2</hivemq-client.version>
     <!-- The version that the MQTT client depends on. -->
@@ -119,11 +119,11 @@
     <kafka.version>4.4.0</kafka.version>
     <snappy-java.version>1.1.10.13</snappy-java.version>
     <avro.version>1.12.2</avro.version>
-    <protobuf.version>4.32.1</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <aircompressor.version>2.0.3</aircompressor.version>
-    <zstd-jni.version>1.5.7-17</zstd-jni.version>
-    <woodstox.version>7.3.0</woodstox.version>
-    <rocksdb.version>10.1.3</rocksdb.version>
+    <zstd-jni.version>1.6.0-3</zstd-jni.version>
+    <woodstox.version>7.4.0</woodstox.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <!-- The classifiers of the native libraries that a program receives. The profile one-platform makes them all the same. -->
     <native.linux-x86_64>linux-x86_64</native.linux-x86_64>
     <native.linux-arm64>linux-arm64</native.linux-arm64>
@@ -136,25 +136,24 @@
     <libtorch.windows-x86_64>windows-x86_64</libtorch.windows-x86_64>
     <!-- Set by the profiles of platforms below. Only the launcher and tests receive the native library of OpenDAL. -->
     <opendal.platform>linux-x86_64</opendal.platform>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <!-- The starter is compiled with the older one, and runs with both. -->
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
-    <spring-boot-4.version>4.2.0</spring-boot-4.version>
+    <spring-boot-4.version>4.2.1</spring-boot-4.version>
 
-    <junit.version>5.11.4</junit.version>
-    <assertj.version>3.27.3</assertj.version>
-    <scalatest.version>3.2.19</scalatest.version>
+    <junit.version>5.14.5</junit.version>
+    <assertj.version>3.27.7</assertj.version>
+    <scalatest.version>3.2.20</scalatest.version>
     <scalatest-junit-runner.version>0.2.0</scalatest-junit-runner.version>
-    <mima.version>2.4.34</mima.version>
-    <archunit.version>1.4.1</archunit.version>
+    <mima.version>2.4.48</mima.version>
+    <archunit.version>1.5.1</archunit.version>
     <jazzer.version>0.30.0</jazzer.version>
 
-    <!-- The newest that run on 17: Error Prone 2.43 needs 21. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.12.10</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <spotless.version>3.12.0</spotless.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
-    <jacoco.version>0.8.13</jacoco.version>
+    <jacoco.version>0.8.16</jacoco.version>
 
     <!-- With false, one compile shows all warnings; with true, Error Prone stops at the first class that has one. -->
     <failOnWarning>true</failOnWarning>
@@ -655,7 +654,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.0</version>
+        <version>3.9.1</version>
         <executions>
           <!-- akkord-table-delta becomes io.akkord.table.delta. -->
           <execution>
@@ -679,27 +678,27 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.3</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.3</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.13.0</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>${parameter.names}</parameters>
             <!-- Each place that puts texts together would make its own code when it is reached first, at every start. -->
@@ -710,7 +709,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <addMavenDescriptor>${jar.descriptor}</addMavenDescriptor>
@@ -726,17 +725,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.2</version>
+          <version>3.7.0</version>
           <configuration>
             <includes>
               <include>**/*Test.*</include>
@@ -757,7 +756,7 @@
         <plugin>
           <groupId>net.alchim31.maven</groupId>
           <artifactId>scala-maven-plugin</artifactId>
-          <version>4.9.2</version>
+          <version>4.10.2</version>
           <configuration>
             <scalaVersion>${scala.version}</scalaVersion>
             <!-- Plain scalac, after javac. Zinc would build its own bridge first, and compile the Java tests a second time. -->
@@ -799,7 +798,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.jacoco</groupId>
@@ -1046,7 +1045,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>
@@ -1203,7 +1202,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>versions-maven-plugin</artifactId>
-            <version>2.23.0</version>
+            <version>2.26.1</version>
             <configuration>
               <!-- The BOM has no parent. -->
               <processAllModules>true</processAllModules>
@@ -1274,10 +1273,10 @@
                 <configuration>
                   <rules>
                     <requireJavaVersion>
-                      <version>[17,)</version>
+                      <version>[25,)</version>
                     </requireJavaVersion>
                     <requireMavenVersion>
-                      <version>[3.8.7,)</version>
+                      <version>[3.10,)</version>
                     </requireMavenVersion>
                     <banDuplicatePomDependencyVersions/>
                     <bannedDependencies>
@@ -1315,7 +1314,7 @@
               <dependency>
                 <groupId>org.codehaus.plexus</groupId>
                 <artifactId>plexus-compiler-javac-errorprone</artifactId>
-                <version>2.15.0</version>
+                <version>2.16.2</version>
               </dependency>
               <dependency>
                 <groupId>com.google.errorprone</groupId>
@@ -1356,8 +1355,11 @@
                       -Xep:ArrayRecordComponent:OFF
                       -Xep:BadImport:OFF
                       -Xep:EnumOrdinal:OFF
+                      -Xep:IfChainToSwitch:OFF
                       -Xep:ImmutableEnumChecker:OFF
+                      -Xep:InlineFormatString:OFF
                       -Xep:MissingSummary:OFF
+                      -Xep:MixedMutabilityReturnType:OFF
                       -Xep:StringSplitter:OFF
                       -Xep:UnnecessaryParentheses:OFF</arg>
                   </compilerArgs>

@@ -95,6 +95,7 @@ public final class WorkflowReplayer {
      * @throws IllegalArgumentException if the name is blank, or if the name or the object is already registered
      * @throws IllegalStateException if this replayer has the beans of a Spring context
      */
+    @SuppressWarnings("ReferenceEquality")
     public WorkflowReplayer withInstance(String name, Object instance) {
         if (ProgramInstances.of(classes) != NamedInstances.NONE) {
             throw new IllegalStateException(

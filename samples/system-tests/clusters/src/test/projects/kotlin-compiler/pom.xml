@@ -9,7 +9,7 @@
     <dependency>
       <groupId>org.jetbrains.kotlin</groupId>
       <artifactId>kotlin-compiler-embeddable</artifactId>
-      <version>2.2.21</version>
+      <version>2.5.0</version>
     </dependency>
   </dependencies>
 </project>

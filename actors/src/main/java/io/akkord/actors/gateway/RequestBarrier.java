@@ -106,8 +106,7 @@ public final class RequestBarrier extends BehaviorInterceptor<GatewayCommand, Ga
                 .thenApply(isCommitted -> isCommitted ? Verdict.PASS : Verdict.REFUSE)
                 .toCompletableFuture();
         if (!verdict.isDone()) {
-            CompletableFuture<Void> unused = verdict.completeOnTimeout(
-                            Verdict.DROP, DROP_AFTER_SECONDS, TimeUnit.SECONDS)
+            CompletableFuture<Void> _ = verdict.completeOnTimeout(Verdict.DROP, DROP_AFTER_SECONDS, TimeUnit.SECONDS)
                     .thenRun(() -> self.tell(new Settled()));
         }
         delayed.add(new Delayed(request, verdict));

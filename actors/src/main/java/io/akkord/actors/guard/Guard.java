@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -131,7 +132,8 @@ public final class Guard {
 
     /** The verdict holds for all parts that have waited. Where there is none they are dropped: their clients have asked again. */
     private void onInquired(Inquired inquired) {
-        List<Asked> line = waiting.remove(inquired.about().graph());
+        List<Asked> line =
+                Objects.requireNonNull(waiting.remove(inquired.about().graph()));
         inquired.verdict().ifPresent(verdict -> {
             if (verdict.refusal().isEmpty() && verdict.lasts()) {
                 granted.add(inquired.about());

@@ -79,6 +79,7 @@ public final class Addresses {
                             .collect(Collectors.toSet()));
         }
 
+        @SuppressWarnings("ReferenceEquality")
         MemberIndex at(CurrentClusterState state) {
             Object now = state.members();
             return now == members ? this : of(state);

@@ -25,6 +25,7 @@ record InjectedSession(Session outer, TransactionWarning warning) implements Inv
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
         if (method.getName().equals("equals")) {
             return arguments != null && proxy == arguments[0];

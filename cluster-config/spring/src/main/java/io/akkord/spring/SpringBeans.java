@@ -67,6 +67,7 @@ final class SpringBeans implements ProgramInstances, BeanPostProcessor {
     }
 
     /** Notes the singletons that no post-processor has seen: those that were registered by hand, and those of parent contexts. */
+    @SuppressWarnings("ReferenceEquality")
     void noteExisting() {
         for (BeanFactory each = factory;
                 each instanceof ConfigurableListableBeanFactory level;
@@ -134,6 +135,7 @@ final class SpringBeans implements ProgramInstances, BeanPostProcessor {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private @Nullable String nameOfExactly(Object object) {
         for (Known each : known.getOrDefault(object.getClass(), List.of())) {
             if (each.object() == object) {
@@ -208,6 +210,7 @@ final class SpringBeans implements ProgramInstances, BeanPostProcessor {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public boolean isBehindProxy(Object object) {
         String name = object instanceof Advised ? null : nameOfExactly(object);
         return name != null && isComplete(name) && factory.getBean(name) != object;

@@ -1126,6 +1126,7 @@ public final class Task<T> {
      * by identity.
      */
     @Override
+    @SuppressWarnings("EqualsHashCode")
     public int hashCode() {
         return hash;
     }

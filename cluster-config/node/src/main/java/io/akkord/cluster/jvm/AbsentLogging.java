@@ -11,6 +11,7 @@ public final class AbsentLogging {
     private AbsentLogging() {}
 
     /** Has an effect only before the first use of SLF4J, which reads the properties once. They are removed again. */
+    @SuppressWarnings("ReferenceEquality")
     public static void accept() {
         if (System.getProperty(VERBOSITY) != null
                 || System.getProperty(PROVIDER) != null

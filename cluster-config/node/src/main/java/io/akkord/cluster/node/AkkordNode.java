@@ -146,6 +146,7 @@ public final class AkkordNode implements AutoCloseable {
      *
      * @param program a class of the program, whose code is sent to worker processes if it is not on their class path
      */
+    @SuppressWarnings("ReferenceEquality")
     public Session sessionOf(Class<?> program) {
         // Worker processes have the class path, and lack only what is beside it.
         if (processes != null && program.getClassLoader() != ClassLoader.getSystemClassLoader()) {

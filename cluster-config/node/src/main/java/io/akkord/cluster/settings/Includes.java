@@ -162,6 +162,7 @@ final class Includes implements ConfigIncluder, ConfigIncluderFile, ConfigInclud
         return names.map(Path::of).filter(Files::exists).findFirst();
     }
 
+    @SuppressWarnings("deprecation") // URI rejects text that URL accepts.
     private static boolean isUrl(String name) {
         try {
             return !new URL(name).getProtocol().isEmpty();

@@ -78,6 +78,7 @@ abstract class JdbcObject<T> {
         throw unsupported(name + "." + method.getName());
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private @Nullable Object invoke(Object self, Method method, Object @Nullable [] arguments)
             throws SQLException, IllegalAccessException {
         Object[] given = arguments == null ? new Object[0] : arguments;

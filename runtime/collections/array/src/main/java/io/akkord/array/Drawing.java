@@ -147,6 +147,7 @@ final class Drawing {
                 x, y, text.replace("&", "&amp;").replace("<", "&lt;"));
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // The project does not depend on Error Prone's annotations.
     private void line(String format, Object... arguments) {
         out.append(String.format(Locale.ROOT, format, arguments));
     }

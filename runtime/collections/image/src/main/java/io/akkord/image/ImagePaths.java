@@ -177,7 +177,7 @@ final class ImagePaths {
                 return FileVisitResult.CONTINUE;
             }
 
-            /** The root of a disk has directories of the system, which a user cannot open. */
+            // The root of a disk has directories of the system, which a user cannot open.
             @Override
             public FileVisitResult visitFileFailed(Path path, IOException failure) throws IOException {
                 String name = nameOf(path);

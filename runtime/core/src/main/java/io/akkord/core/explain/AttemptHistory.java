@@ -210,7 +210,7 @@ final class AttemptHistory {
                 .sorted(Comparator.comparing((PlacementReplay.Candidate each) -> each.worker() != dispatch.worker())
                         .thenComparing(each -> !each.lacks().isEmpty())
                         .thenComparing(each -> each.score().orElse(Integer.MAX_VALUE))
-                        .thenComparing(PlacementReplay.Candidate::worker))
+                        .thenComparingInt(PlacementReplay.Candidate::worker))
                 .limit(SHOWN)
                 .map(each -> new Candidate(
                         each.workerId(),

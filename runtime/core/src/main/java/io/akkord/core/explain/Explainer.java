@@ -155,7 +155,7 @@ public final class Explainer implements EventSink {
                 .sorted(Comparator.comparing((Input input) -> input.event() > 0)
                         .thenComparing(
                                 Comparator.comparingLong(Input::endMicros).reversed())
-                        .thenComparing(Input::task))
+                        .thenComparingInt(Input::task))
                 .toList();
     }
 

@@ -60,7 +60,7 @@ public record StoredGraphFiles(
 
     @Override
     public void release(int number) {
-        CompletionStage<Void> unused = ordered.apply(() -> values.release(number));
+        CompletionStage<Void> _ = ordered.apply(() -> values.release(number));
     }
 
     @Override

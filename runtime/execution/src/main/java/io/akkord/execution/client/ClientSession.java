@@ -44,6 +44,7 @@ public abstract class ClientSession implements Session, RuntimeSession {
     private final GraphStarter graphs;
     private final GraphRequests requests;
 
+    @SuppressWarnings("this-escape")
     protected ClientSession(GatewayClient gateway, ResultTransfer transfer, ValueCodec codec) {
         Submitter submitter = new Submitter(gateway);
         this.gateway = gateway;

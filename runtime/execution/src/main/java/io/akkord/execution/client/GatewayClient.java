@@ -54,6 +54,7 @@ public abstract class GatewayClient implements AutoCloseable {
     /** How many times its patience a submission waits for a cluster that is alive. */
     private static final int BUSY_PATIENCES = 10;
 
+    @SuppressWarnings("this-escape")
     private final KnownVersion version = new KnownVersion(this);
 
     /** Before the next try: time for a coordinator that was knocked at, or for the next actor system. */

@@ -45,6 +45,7 @@ public final class ClassPath {
      *
      * @param isLast a loader whose parents are left out
      */
+    @SuppressWarnings("ReferenceEquality")
     static List<URL> entries(ClassLoader loader, Predicate<ClassLoader> isLast) throws IOException {
         List<URL> all = new ArrayList<>();
         Set<Path> outer = new HashSet<>();
@@ -65,6 +66,7 @@ public final class ClassPath {
         return all;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static List<URL> ownEntries(ClassLoader loader) throws IOException {
         if (loader instanceof URLClassLoader listed) {
             return List.of(listed.getURLs());

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 public record ProgramOrigin(ClassLoader loader, Set<String> fromSource) {
 
     /** Whether a class is one that workers may lack. */
+    @SuppressWarnings("ReferenceEquality")
     public static boolean isUsers(Class<?> type) {
         ClassLoader loader = type.getClassLoader();
         return loader != null
@@ -76,6 +77,7 @@ public record ProgramOrigin(ClassLoader loader, Set<String> fromSource) {
                         .collect(Collectors.toUnmodifiableSet()));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static boolean sees(Class<?> type, Class<?> other) {
         return Stream.iterate(type.getClassLoader(), Objects::nonNull, ClassLoader::getParent)
                 .anyMatch(loader -> loader == other.getClassLoader());

@@ -36,6 +36,7 @@ final class SourceClasses {
         return jar.finish();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static boolean defines(ClassLoader loader, String name) {
         try {
             return name.codePoints().allMatch(each -> each == '.' || Character.isJavaIdentifierPart(each))

@@ -70,6 +70,7 @@ public final class ExceptionFields {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Object valueOf(Throwable thrown) throws Throwable {
         Map<String, @Nullable Object> values = new LinkedHashMap<>(jdk.read(thrown));
         List<String> names = members.layout().names();

@@ -99,6 +99,7 @@ final class JdkState {
 
     /** An exception with this state, for which no constructor of a user's class has run; null if none can be made. */
     @Nullable
+    @SuppressWarnings("ReferenceEquality")
     Throwable make(Map<String, @Nullable Object> state, @Nullable String message, @Nullable Throwable cause)
             throws Throwable {
         if (!hasHiddenFields) {

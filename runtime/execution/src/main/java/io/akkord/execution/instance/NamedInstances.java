@@ -72,6 +72,7 @@ public final class NamedInstances implements ProgramInstances {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public @Nullable String nameOf(Object object) {
         for (Map.Entry<String, Object> each : byName.entrySet()) {
             if (each.getValue() == object) {

@@ -96,8 +96,8 @@ final class ThreadFiber extends Fiber {
     private boolean isBlockedByWaitingFiber() {
         long owner = lockOwner();
         return loop.parked.containsKey(owner)
-                || owner == Thread.currentThread().getId()
-                || loop.blocked.stream().anyMatch(other -> other.thread != null && other.thread.getId() == owner);
+                || owner == Thread.currentThread().threadId()
+                || loop.blocked.stream().anyMatch(other -> other.thread != null && other.thread.threadId() == owner);
     }
 
     /** Returns the id of the thread that holds the user's lock which this fiber wants, or -1. */
@@ -106,7 +106,7 @@ final class ThreadFiber extends Fiber {
         if (own == null || own.getState() == Thread.State.RUNNABLE) {
             return -1;
         }
-        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(own.getId());
+        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(own.threadId());
         return info == null || loop.lock.hasQueuedThread(own) ? -1 : info.getLockOwnerId();
     }
 
@@ -115,13 +115,13 @@ final class ThreadFiber extends Fiber {
         mayContinue = isReplayable
                 ? () -> loop.isClosed() || (until.isDone() && process.isAlive())
                 : () -> until.isDone() || isInterrupted || !process.isAlive();
-        loop.parked.put(Thread.currentThread().getId(), this);
+        loop.parked.put(Thread.currentThread().threadId(), this);
         endTurn();
         loop.whenDone(until, this::wake);
         while (!hasTurn) {
             turnChanged.awaitUninterruptibly();
         }
-        loop.parked.remove(Thread.currentThread().getId());
+        loop.parked.remove(Thread.currentThread().threadId());
     }
 
     @Override

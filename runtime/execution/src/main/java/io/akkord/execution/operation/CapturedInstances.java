@@ -41,6 +41,7 @@ final class CapturedInstances {
      * @throws InstanceUnavailableException if the instance is not ready, or is of another class by now
      * @throws OperationRefusedException if the call would bypass the instance's proxy
      */
+    @SuppressWarnings("ReferenceEquality")
     static Object find(
             ProgramInstances instances, String name, Class<?> declared, boolean needsTarget, OperationSpec operation) {
         Object exposed = instances.get(name);

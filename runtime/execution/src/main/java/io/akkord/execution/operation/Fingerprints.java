@@ -80,6 +80,7 @@ final class Fingerprints {
         this.ofFile = file.length == 0 ? NONE : hash == NONE ? 1 : hash;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static byte[] classFile(Class<?> type) {
         ClassLoader loader = type.getClassLoader();
         if (loader == null

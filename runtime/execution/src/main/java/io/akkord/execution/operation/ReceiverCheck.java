@@ -49,6 +49,7 @@ final class ReceiverCheck {
                                 + " it a static method");
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static boolean isValue(Class<?> type) {
         ClassLoader loader = type.getClassLoader();
         return type.isRecord()

@@ -11,6 +11,7 @@ final class FusedValueHandoff {
     private FusedValueHandoff() {}
 
     /** The result of a function to pass on; the very object that it was given is its own, and handed over. */
+    @SuppressWarnings("ReferenceEquality")
     static @Nullable Object on(ValueCodec codec, @Nullable Object[] given, @Nullable Object result) {
         for (Object argument : given) {
             if (argument == result) {

@@ -1,7 +1,5 @@
 package io.akkord.execution.task;
 
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +34,7 @@ final class Slot extends Thread {
 
     /** Makes a thread that begins with this step, and ends when no further one comes. */
     static Slot forSteps(SlotExecutor executor, int number, TaskRun step) {
-        return withoutCallers(() -> new Slot(executor, number, step));
+        return new Slot(executor, number, step);
     }
 
     @Override
@@ -115,6 +113,7 @@ final class Slot extends Thread {
     }
 
     /** Gives this thread up if it still is with the run; false if it has come back or was given up before. */
+    @SuppressWarnings("ReferenceEquality")
     synchronized boolean retire(TaskRun run) {
         if (current != run || retired) {
             return false;
@@ -142,20 +141,15 @@ final class Slot extends Thread {
     /** Starts the thread that takes the place of this one. Threads for steps are made when they are needed. */
     void replace() {
         if (!isForSteps && !executor.offerPlace(number)) {
-            withoutCallers(() -> new Slot(executor, number)).start();
+            new Slot(executor, number).start();
         }
-    }
-
-    /** Up to Java 23 a new thread keeps the class loaders of all callers, and hands them on to the threads that it starts. */
-    @SuppressWarnings("removal") // nothing else leaves the callers out
-    private static Slot withoutCallers(PrivilegedAction<Slot> maker) {
-        return AccessController.doPrivileged(maker);
     }
 
     boolean isOf(SlotExecutor slots) {
         return executor == slots;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     void tidy() {
         if (getContextClassLoader() != executor.loader()) {
             setContextClassLoader(executor.loader());

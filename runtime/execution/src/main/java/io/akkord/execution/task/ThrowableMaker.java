@@ -93,6 +93,7 @@ final class ThrowableMaker {
                 .orElse(null);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static boolean hasCause(Throwable made, @Nullable Throwable cause) {
         try {
             return withCause(made, cause).getCause() == cause;

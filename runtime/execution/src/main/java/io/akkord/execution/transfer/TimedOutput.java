@@ -51,7 +51,7 @@ final class TimedOutput extends OutputStream {
     private void writeInTime(byte[] bytes, int offset, int length) throws IOException {
         CompletableFuture<Boolean> isWritten =
                 new CompletableFuture<Boolean>().completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS);
-        var unused = isWritten.thenAccept(inTime -> {
+        var _ = isWritten.thenAccept(inTime -> {
             if (!inTime) {
                 abort.run();
             }

@@ -62,6 +62,7 @@ final class ConvertedForm implements Form {
                 && (value instanceof List<?> || value instanceof Set<?> || value instanceof Map<?, ?>);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void writeConverted(ValueWriter out, Object value, Converter converter) {
         Object stored;
         try {

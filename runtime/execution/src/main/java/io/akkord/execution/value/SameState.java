@@ -36,6 +36,7 @@ final class SameState {
         this.writer = writer;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     boolean of(@Nullable Object given, @Nullable Object decoded) {
         if (given == decoded) {
             return true;

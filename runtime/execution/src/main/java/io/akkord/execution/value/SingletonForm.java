@@ -27,6 +27,7 @@ final class SingletonForm {
         return KotlinClasses.instance(type).isPresent();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     static Form of(Class<?> type) {
         byte[] described = Forms.describe(type);
         return (out, value) -> {
@@ -98,6 +99,7 @@ final class SingletonForm {
     }
 
     /** Returns the object that a class wants in place of a copy of its fields, as far as that has the same state. */
+    @SuppressWarnings("ReferenceEquality")
     static Object resolved(ValueReader in, Object copy) {
         Optional<Object> only = LibraryValue.scalaObject(copy.getClass());
         if (only.isPresent()) {

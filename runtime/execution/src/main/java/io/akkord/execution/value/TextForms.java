@@ -54,6 +54,7 @@ final class TextForms {
         table.addAll(Tags.INTERNET_ADDRESS, InetAddress.class, TextForms::write, TextForms::readAddress);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static void write(ValueWriter out, Path path) {
         if (path.getFileSystem() != FileSystems.getDefault()) {
             throw new Unencodable("a path of the file system " + path.getFileSystem()
@@ -120,6 +121,7 @@ final class TextForms {
         return in.expect(String.class);
     }
 
+    @SuppressWarnings("deprecation") // URI rejects text that URL accepts.
     private static Object readUrl(ValueReader in) {
         try {
             return new URL(text(in));

@@ -242,6 +242,7 @@ final class ValueWriter extends ByteWriter {
         refused = instances;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     void requireNoInstance(Object value) {
         String name = refused == NamedInstances.NONE ? null : refused.nameOf(value);
         if (name != null) {

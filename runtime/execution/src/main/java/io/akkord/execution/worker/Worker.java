@@ -38,8 +38,13 @@ public abstract class Worker implements CallingBody.Worker {
     private final WorkerCode code;
     private final ValueCodec codec;
     private final LeaseTimes leases;
+
+    @SuppressWarnings("this-escape")
     private final StoreWaits storeWaits = new StoreWaits(this::isClosed);
+
+    @SuppressWarnings("this-escape")
     private final UnrecordedRows unrecordedRows = new UnrecordedRows(this);
+
     private final TrustedResults trustedResults = new TrustedResults();
     private final Map<String, TaskBodies> bodies = new ConcurrentHashMap<>();
     private final Map<String, Long> epochs = new LinkedHashMap<>();

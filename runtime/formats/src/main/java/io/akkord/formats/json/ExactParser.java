@@ -2,7 +2,6 @@ package io.akkord.formats.json;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import java.io.IOException;
@@ -45,10 +44,7 @@ final class ExactParser extends JsonParserDelegate {
             return false;
         }
         double nearest = Double.parseDouble(text);
-        // Before Java 19, Double.toString does not always give the shortest digits, as other programs do.
-        return Double.isInfinite(nearest)
-                || (new BigDecimal(text).compareTo(new BigDecimal(NumberOutput.toString(nearest, true))) != 0
-                        && !text.equals(Double.toString(nearest)));
+        return Double.isInfinite(nearest) || new BigDecimal(text).compareTo(BigDecimal.valueOf(nearest)) != 0;
     }
 
     @Override

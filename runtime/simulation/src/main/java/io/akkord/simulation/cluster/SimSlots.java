@@ -159,6 +159,7 @@ final class SimSlots {
         return rows;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void begin(TaskRow row, Bundle.@Nullable Share share) {
         World world = worldOf(row);
         int task = row.task();

@@ -62,7 +62,7 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
         this.committedEvent = state.view().eventNumber();
         this.process =
                 new SimTimers(world.time(), home, home::awakeTime, !world.plan().isExact()) {
-                    /** The mailbox is drained at once. It is the supervisor's messages to itself that take time. */
+                    // The mailbox is drained at once. It is the supervisor's messages to itself that take time.
                     @Override
                     public void execute(Runnable drain) {
                         drain.run();

@@ -134,7 +134,7 @@ final class SimHolder {
         }
         if (run.random.chance(0.2)) {
             run.time().after(away + run.random.nanos(TIMEOUT), () -> {
-                T unused = statement.get();
+                T _ = statement.get();
             });
         }
         after(run.random.chance(0.5) ? TIMEOUT : 0, () -> {

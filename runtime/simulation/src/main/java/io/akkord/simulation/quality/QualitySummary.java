@@ -103,7 +103,7 @@ public final class QualitySummary {
         return means.keySet().stream()
                 .filter(Policy::isDeterministic)
                 .min(Comparator.<Policy>comparingDouble(policy -> means.getOrDefault(policy, Double.MAX_VALUE))
-                        .thenComparing(policy -> policy.equals(Policy.DEFAULT) ? 0 : 1))
+                        .thenComparingInt(policy -> policy.equals(Policy.DEFAULT) ? 0 : 1))
                 .orElse(Policy.DEFAULT);
     }
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Class paths from Maven's repositories, untouched by the versions that Akkord pins. By {@code mvn}, which keeps its resolver out of the launcher. */
 public final class Jars {
 
-    private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+    private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
 
     private static final String POM = """
         <project>

@@ -25,7 +25,7 @@ record AwsSdkKeys(AwsRole role, String region) implements Service.TemporaryKeys 
         AwsCredentials keys;
         try {
             keys = PROVIDERS
-                    .computeIfAbsent(this, unused -> new AwsProviders(role, region).provider())
+                    .computeIfAbsent(this, _ -> new AwsProviders(role, region).provider())
                     .resolveCredentials();
         } catch (RuntimeException e) {
             // The next try reads the files again, which a new login may have changed.

@@ -134,7 +134,7 @@ public final class BucketStore implements FlatStore {
         if (!tree.containsKey(folder) && !folder.equals(top)) {
             addFolder(tree, top, folder.parent()).add(Entry.folder(folder));
         }
-        return tree.computeIfAbsent(folder, unused -> new ArrayList<>());
+        return tree.computeIfAbsent(folder, _ -> new ArrayList<>());
     }
 
     @Override

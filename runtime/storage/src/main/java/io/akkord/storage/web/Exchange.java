@@ -85,7 +85,7 @@ public final class Exchange extends BlockStream {
             for (byte[] block = content.readNBytes(1 << 18); block.length > 0; block = content.readNBytes(1 << 18)) {
                 // Sockets have no time limit for writing.
                 CompletableFuture<Void> written = new CompletableFuture<>();
-                var unused = written.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                var _ = written.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                         .exceptionally(late -> {
                             connection.disconnect();
                             return null;
@@ -119,6 +119,7 @@ public final class Exchange extends BlockStream {
     }
 
     /** Where the answer sends to, as an absolute URL. */
+    @SuppressWarnings("deprecation") // URI rejects text that URL accepts.
     public Optional<String> redirect() throws IOException {
         if (!REDIRECTS.contains(status) || header("Location").isEmpty()) {
             return Optional.empty();

@@ -109,14 +109,14 @@ public final class Tpch {
         TextPool text = text((int) (TEXT_BYTES * Math.min(1, scale)), words);
         int parts = parts(table, scale);
         return switch (table) {
-            case "lineitem" -> new LineItemGenerator(scale, part, parts, words, text);
-            case "orders" -> new OrderGenerator(scale, part, parts, words, text);
-            case "partsupp" -> new PartSupplierGenerator(scale, part, parts, text);
-            case "customer" -> new CustomerGenerator(scale, part, parts, words, text);
-            case "part" -> new PartGenerator(scale, part, parts, words, text);
-            case "supplier" -> new SupplierGenerator(scale, part, parts, words, text);
-            case "nation" -> new NationGenerator(words, text);
-            default -> new RegionGenerator(words, text);
+            case "lineitem" -> new LineItemGenerator(scale, part, parts, words, () -> text);
+            case "orders" -> new OrderGenerator(scale, part, parts, words, () -> text);
+            case "partsupp" -> new PartSupplierGenerator(scale, part, parts, () -> text);
+            case "customer" -> new CustomerGenerator(scale, part, parts, words, () -> text);
+            case "part" -> new PartGenerator(scale, part, parts, words, () -> text);
+            case "supplier" -> new SupplierGenerator(scale, part, parts, words, () -> text);
+            case "nation" -> new NationGenerator(words, () -> text);
+            default -> new RegionGenerator(words, () -> text);
         };
     }
 

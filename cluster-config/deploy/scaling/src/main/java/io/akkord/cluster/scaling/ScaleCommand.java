@@ -76,6 +76,7 @@ public abstract class ScaleCommand implements CommandContribution, Callable<Inte
             paramLabel = "NAME",
             description = "Names the pool of workers that this scaler manages. Only one scaler of a pool is active at"
                     + " a time. Default: the name of the subcommand, such as local.")
+    @SuppressWarnings("this-escape")
     private String pool = name();
 
     @Mixin

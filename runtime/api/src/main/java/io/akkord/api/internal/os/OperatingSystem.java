@@ -21,7 +21,7 @@ public final class OperatingSystem {
         return NAME.equals("Linux") && new File("/sys/kernel/mm/transparent_hugepage").isDirectory();
     }
 
-    /** Returns the home directory. A user id without an account has none, and Java 17 then reports a question mark. */
+    /** Returns the home directory. A user id without an account has none, and Java may then report a question mark. */
     public static Optional<Path> home() {
         return Stream.of(System.getProperty("user.home"), System.getenv("HOME"))
                 .filter(Objects::nonNull)

@@ -58,7 +58,7 @@ public record SessionOutbox(Session session, Supplier<ApplicationTransaction> tr
 
     private static void requireStep() {
         try {
-            EffectToken unused = EffectToken.current();
+            EffectToken _ = EffectToken.current();
         } catch (IllegalStateException noEffect) {
             throw new IllegalStateException(
                     "a transaction of a workflow method or a pure task is not recorded, so a replay would repeat it; move it into a step, or submit and signal through Session.current()",

@@ -33,6 +33,7 @@ final class Fused {
         this.spec = new FusedSpec(new Program(code), permutations);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private int add(Node node, Node root, Fusion fusion) {
         Integer known = places.get(node);
         if (known != null) {

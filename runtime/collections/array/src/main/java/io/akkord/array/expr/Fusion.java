@@ -65,6 +65,7 @@ final class Fusion {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Node rootFor(Node node) {
         Node common = null;
         for (Node consumer : consumersOf(node)) {

@@ -27,6 +27,7 @@ public final class Lowering {
      *
      * @param outputs every node that will be asked for from outside
      */
+    @SuppressWarnings("ReferenceEquality")
     public Lowering(Collection<Node> outputs) {
         this.fusion = new Fusion(outputs);
         Map<Node, Integer> depths = new HashMap<>();
@@ -88,12 +89,14 @@ public final class Lowering {
     }
 
     /** Whether the node is computed inside the pass of another. */
+    @SuppressWarnings("ReferenceEquality")
     public boolean isInside(Node node) {
         Node root = fusion.rootOf(node);
         return (root != null && root != node) || fusion.isAbsorbed(node);
     }
 
     /** What a node's tasks do, in one word or the operations of its pass. */
+    @SuppressWarnings("ReferenceEquality")
     public String label(Node node) {
         if (fusion.rootOf(node) != node) {
             return node.label();

@@ -98,21 +98,16 @@ public final class TileMachine {
     }
 
     private Step step(Instruction instruction, Tile out) {
-        switch (instruction.op()) {
-            case LOAD -> {
-                return new Loader(operands.get(instruction.a()), region.shape(), out)::load;
-            }
+        return switch (instruction.op()) {
+            case LOAD -> new Loader(operands.get(instruction.a()), region.shape(), out)::load;
             case CONSTANT -> {
                 fill(instruction, out);
-                return (start, n) -> {};
+                yield (_, _) -> {};
             }
-            case INDEX, UNIFORM, NORMAL, INTEGERS, EXPONENTIAL -> {
-                return rounded(instruction, new ElementGenerator(instruction, region, out)::run, out);
-            }
-            default -> {
-                return computed(instruction, out);
-            }
-        }
+            case INDEX, UNIFORM, NORMAL, INTEGERS, EXPONENTIAL ->
+                rounded(instruction, new ElementGenerator(instruction, region, out)::run, out);
+            default -> computed(instruction, out);
+        };
     }
 
     private static void fill(Instruction instruction, Tile out) {

@@ -22,6 +22,7 @@ final class Lettering {
     private Lettering() {}
 
     /** Returns how much ink each pixel of a line of text has, or nothing if OpenCV is not available. */
+    @SuppressWarnings("ReferenceEquality")
     static Optional<Raster> of(String text, int height) {
         if (Kernel.best() == Kernel.java()) {
             return Optional.empty();

@@ -39,6 +39,7 @@ final class Svg {
         add("</g>");
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // The project does not depend on Error Prone's annotations.
     private void add(String format, Object... values) {
         xml.append(String.format(Locale.ROOT, format, values)).append('\n');
     }

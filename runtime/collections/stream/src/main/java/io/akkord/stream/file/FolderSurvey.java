@@ -205,7 +205,7 @@ final class FolderSurvey {
             known.forEach(each -> objects.put(each.memo().stamp(), each.memo().name()));
         }
         List<Map.Entry<LogFile, String>> entries = new ArrayList<>(fresh.entrySet());
-        entries.sort(Comparator.comparing(entry -> entry.getKey().name().length()));
+        entries.sort(Comparator.comparingInt(entry -> entry.getKey().name().length()));
         for (Map.Entry<LogFile, String> entry : entries) {
             LogFile file = entry.getKey();
             if (awaitsCompletion(file) || file.fingerprint().start() == file.length()) {

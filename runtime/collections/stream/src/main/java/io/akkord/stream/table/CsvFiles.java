@@ -52,7 +52,7 @@ public record CsvFiles(String pattern, CsvOptions options) implements Source {
      * @param pattern a directory, or a path or URL with wildcards
      */
     public static CsvFiles in(String pattern, CsvOptions options) {
-        var unused = CsvSource.of(List.of(pattern), options);
+        var _ = CsvSource.of(List.of(pattern), options);
         return new CsvFiles(Storage.absolute(pattern), options);
     }
 

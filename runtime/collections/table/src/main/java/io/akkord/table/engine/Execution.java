@@ -181,7 +181,7 @@ final class Execution {
 
     /** Closes what an abandoned statement uses, if it ever ends. Nobody is left to be told of a failure. */
     void closeWhenEnded(AutoCloseable resources) {
-        CompletableFuture<?> unused = result.whenComplete((ended, failure) -> {
+        CompletableFuture<?> _ = result.whenComplete((ended, failure) -> {
             try {
                 resources.close();
             } catch (Exception e) {

@@ -17,8 +17,7 @@ final class ThreadActivity {
 
     private static final ThreadLocal<ThreadActivity> OWN = ThreadLocal.withInitial(ThreadActivity::new);
 
-    @SuppressWarnings("deprecation") // Java 17 has no threadId().
-    private final long id = Thread.currentThread().getId();
+    private final long id = Thread.currentThread().threadId();
 
     private final @Nullable File folder = ownFolder();
 

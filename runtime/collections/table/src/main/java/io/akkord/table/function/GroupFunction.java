@@ -25,7 +25,7 @@ public record GroupFunction(Portable<Operation> function, ClassToken key, ClassT
 
     /** Returns the columns of which rows of a class are made, and refuses a class that does not fit them. */
     public static List<String> columnsFor(Class<?> type, List<String> names) {
-        var unused = new ToJava().rowsAs(type, names);
+        var _ = new ToJava().rowsAs(type, names);
         if (names.size() == 1 || NamedValues.class.isAssignableFrom(type)) {
             return names;
         }

@@ -15,7 +15,7 @@ public record RecordSink<T>(ClassToken type) implements Sink<List<T>> {
 
     /** Refuses at once what does not fit the columns. */
     public static <T> RecordSink<T> of(Class<T> type, List<Column> columns) {
-        var unused = new ToJava().rowsAs(type, Names.of(columns));
+        var _ = new ToJava().rowsAs(type, Names.of(columns));
         return new RecordSink<>(ClassToken.of(type));
     }
 

@@ -130,14 +130,14 @@ final class Oracle implements AutoCloseable {
     private static Iterable<? extends TpchEntity> tpchRows(String table, double scale, TextPool text) {
         Distributions words = Distributions.getDefaultDistributions();
         return switch (table) {
-            case "lineitem" -> new LineItemGenerator(scale, 1, 1, words, text);
-            case "orders" -> new OrderGenerator(scale, 1, 1, words, text);
-            case "partsupp" -> new PartSupplierGenerator(scale, 1, 1, text);
-            case "customer" -> new CustomerGenerator(scale, 1, 1, words, text);
-            case "part" -> new PartGenerator(scale, 1, 1, words, text);
-            case "supplier" -> new SupplierGenerator(scale, 1, 1, words, text);
-            case "nation" -> new NationGenerator(words, text);
-            default -> new RegionGenerator(words, text);
+            case "lineitem" -> new LineItemGenerator(scale, 1, 1, words, () -> text);
+            case "orders" -> new OrderGenerator(scale, 1, 1, words, () -> text);
+            case "partsupp" -> new PartSupplierGenerator(scale, 1, 1, () -> text);
+            case "customer" -> new CustomerGenerator(scale, 1, 1, words, () -> text);
+            case "part" -> new PartGenerator(scale, 1, 1, words, () -> text);
+            case "supplier" -> new SupplierGenerator(scale, 1, 1, words, () -> text);
+            case "nation" -> new NationGenerator(words, () -> text);
+            default -> new RegionGenerator(words, () -> text);
         };
     }
 

@@ -251,7 +251,6 @@ public final class FutureChanges {
                 || (state.cleanUps().isInterrupted(vertex) && !isRecorded(vertex));
     }
 
-    /** An attempt may have been told of its cancellation, so the body begins again. */
     /** Stops the running attempt of a task, and its copy. */
     public void stopAttempts(int task) {
         IntStream.of(state.copies().workerOf(task), state.tasks().worker(task))

@@ -10,8 +10,8 @@ public sealed interface StoreAnswer<T> {
     record Done<T>(T value) implements StoreAnswer<T> {}
 
     /** Asking again would not help. */
-    record Failed<T>(@Override String reason) implements StoreAnswer<T> {}
+    record Failed<T>(String reason) implements StoreAnswer<T> {}
 
     /** The store cannot tell now, which must never be recorded as a fact. */
-    record Unknown<T>(@Override String reason) implements StoreAnswer<T> {}
+    record Unknown<T>(String reason) implements StoreAnswer<T> {}
 }

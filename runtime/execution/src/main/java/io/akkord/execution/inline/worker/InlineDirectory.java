@@ -31,11 +31,11 @@ public final class InlineDirectory {
                 onChange.run();
             }
 
-            /** A worker is lost only when a test has crashed it, which deserves no warning. */
+            // A worker is lost only when a test has crashed it, which deserves no warning.
             @Override
             public void warn(String message) {}
 
-            /** The process of a live worker is never frozen, so only a dead one is silent. */
+            // The process of a live worker is never frozen, so only a dead one is silent.
             @Override
             public boolean isRefusedBy(WorkerInfo worker) {
                 return !network.isAlive(worker.workerId());

@@ -38,6 +38,7 @@ public final class RefusedClasses {
     private RefusedClasses() {}
 
     /** Whether the class belongs to the JDK, so that its fields are its own business. */
+    @SuppressWarnings("ReferenceEquality")
     public static boolean isJdk(Class<?> type) {
         ClassLoader loader = type.getClassLoader();
         return loader == null || loader == ClassLoader.getPlatformClassLoader();

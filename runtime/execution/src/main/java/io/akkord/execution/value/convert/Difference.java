@@ -40,6 +40,7 @@ final class Difference {
         return new Difference().of(given, copy);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Optional<String> of(@Nullable Object given, @Nullable Object copy) {
         if (given == copy) {
             return Optional.empty();

@@ -46,6 +46,7 @@ public final class CollectionRules {
     }
 
     /** Returns whether no collection of this class has a rule. */
+    @SuppressWarnings("ReferenceEquality")
     public static boolean isPlain(Class<?> type) {
         return FINDERS.get(type) == PLAIN;
     }
@@ -177,7 +178,7 @@ public final class CollectionRules {
     }
 
     /** The JDK does not tell, so this reads the first entry of a copy and looks whether it has moved. */
-    @SuppressWarnings("unchecked") // Only the copy gets other keys.
+    @SuppressWarnings({"unchecked", "ReferenceEquality"}) // Only the copy gets other keys.
     private static boolean hasAccessOrder(Object map) {
         try {
             Map<Object, Object> copy = (Map<Object, Object>) ((LinkedHashMap<?, ?>) map).clone();
@@ -185,7 +186,7 @@ public final class CollectionRules {
                 copy.putIfAbsent(new Object(), true);
             }
             Object first = copy.keySet().iterator().next();
-            Object unused = copy.get(first);
+            Object _ = copy.get(first);
             return copy.keySet().iterator().next() != first;
         } catch (RuntimeException refusedBySubclass) {
             return false;

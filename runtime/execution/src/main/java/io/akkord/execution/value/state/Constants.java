@@ -73,6 +73,7 @@ public final class Constants {
      * @param owner the object in whose fields it was found
      * @param isImmutable knows the immutable values that are not ordinary objects
      */
+    @SuppressWarnings("ReferenceEquality")
     public static @Nullable String nameOf(
             Object value, @Nullable Object owner, Predicate<@Nullable Object> isImmutable) {
         Field field = find(value.getClass(), owner, each -> Fields.get(each, null) == value);

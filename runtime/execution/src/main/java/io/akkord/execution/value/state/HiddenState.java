@@ -99,6 +99,7 @@ public final class HiddenState {
     }
 
     /** Returns the name of a transient field that an object needs and that this copy lacks, or null. */
+    @SuppressWarnings("ReferenceEquality")
     public @Nullable String lostIn(Object given, Object copy) {
         for (Field field : suspects) {
             Object had = Fields.get(field, given);

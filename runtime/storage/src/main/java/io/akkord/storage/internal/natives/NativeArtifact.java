@@ -13,7 +13,7 @@ public enum NativeArtifact {
     LIBTORCH("libtorch", "org.bytedeco:pytorch:2.10.0-1.5.13", "org/bytedeco/pytorch/global/torch", "jnitorch"),
     OPENDAL("OpenDAL", "org.apache.opendal:opendal:0.48.2", "org/apache/opendal/Operator", "opendal_java"),
     LIGHTGBM("LightGBM", "io.github.metarank:lightgbm4j:4.3.0-1", "com/microsoft/ml/lightgbm/lightgbmlib", ""),
-    ONNX_RUNTIME("ONNX Runtime", "com.microsoft.onnxruntime:onnxruntime:1.29.0", "ai/onnxruntime/OrtEnvironment", "");
+    ONNX_RUNTIME("ONNX Runtime", "com.microsoft.onnxruntime:onnxruntime:1.32.0", "ai/onnxruntime/OrtEnvironment", "");
 
     private static final List<String> PLATFORMS =
             List.of("linux-x86_64", "linux-arm64", "macosx-arm64", "macosx-x86_64", "windows-x86_64");

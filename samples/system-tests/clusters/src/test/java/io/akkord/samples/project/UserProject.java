@@ -175,7 +175,7 @@ final class UserProject {
                         "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler",
                         "-no-stdlib",
                         "-jvm-target",
-                        "17",
+                        "25",
                         "-cp",
                         classPath,
                         "-d",

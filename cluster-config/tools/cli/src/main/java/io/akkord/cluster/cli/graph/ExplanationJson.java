@@ -9,7 +9,6 @@ import io.akkord.core.explain.Explanation.Link;
 import io.akkord.core.explain.Explanation.Times;
 
 /** An explanation as one JSON object. What is not known is left out; times are milliseconds or microseconds since 1970. */
-/** An explanation for tools. */
 public final class ExplanationJson {
 
     private ExplanationJson() {}

@@ -165,7 +165,8 @@ final class Measurements {
     }
 
     private static <M extends Measurement> Map<String, M> latest(List<Measurement> all, Class<M> kind) {
-        return only(all, kind).collect(Collectors.toMap(M::node, each -> each, (first, next) -> next, TreeMap::new));
+        return only(all, kind)
+                .collect(Collectors.toMap(Measurement::node, each -> each, (first, next) -> next, TreeMap::new));
     }
 
     static <M extends Measurement> Stream<M> only(List<Measurement> all, Class<M> kind) {

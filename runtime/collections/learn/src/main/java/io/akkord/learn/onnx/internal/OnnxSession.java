@@ -30,6 +30,7 @@ public final class OnnxSession implements AutoCloseable {
     private static final int IDLE_SECONDS = 30;
 
     /** The keys are compared by identity, so a file that is used again is not hashed again. */
+    @SuppressWarnings("UndefinedEquals")
     private static final Map<byte[], String> DIGESTS = Collections.synchronizedMap(new WeakHashMap<>());
 
     private record Shared(LoadedNetworks<LoadedNetwork> networks) implements AutoCloseable {

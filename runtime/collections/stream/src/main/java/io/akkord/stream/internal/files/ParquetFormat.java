@@ -62,7 +62,7 @@ public record ParquetFormat(List<Column> columns) implements FileFormat {
         try {
             return GivenRows.of(records, columns, Long.MAX_VALUE).get(0);
         } catch (RuntimeException e) {
-            var unused = RecordEncoding.all(records, this::line);
+            var _ = RecordEncoding.all(records, this::line);
             throw e;
         }
     }

@@ -7,7 +7,7 @@ import io.akkord.table.internal.lake.LakeFormat;
 import io.akkord.table.internal.lake.LakeSnapshot;
 import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.schema.TableException;
-import io.delta.kernel.Snapshot;
+import io.delta.kernel.internal.SnapshotImpl;
 import io.delta.kernel.internal.actions.DeletionVectorDescriptor;
 import io.delta.kernel.internal.deletionvectors.DeletionVectorUtils;
 import java.io.IOException;
@@ -51,7 +51,7 @@ public final class DeltaFormat implements LakeFormat {
         return snapshot;
     }
 
-    static void requireReadable(Snapshot snapshot, String location) {
+    static void requireReadable(SnapshotImpl snapshot, String location) {
         for (String feature : new TreeSet<>(snapshot.getProtocol().getReaderFeatures())) {
             if (!FEATURES.contains(feature.replaceFirst("-preview$", ""))) {
                 throw new TableException(

@@ -9,8 +9,8 @@ import io.akkord.storage.store.Concurrently;
 import io.akkord.table.internal.lake.LibraryErrors;
 import io.akkord.table.internal.lake.SeekableFile;
 import io.akkord.table.schema.TableException;
-import io.delta.kernel.Snapshot;
 import io.delta.kernel.TableManager;
+import io.delta.kernel.internal.SnapshotImpl;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -131,9 +131,9 @@ final class DeltaLog {
         return spellings.getOrDefault(path, path);
     }
 
-    Snapshot snapshot(long version, KernelEngine engine) {
+    SnapshotImpl snapshot(long version, KernelEngine engine) {
         try {
-            Snapshot snapshot =
+            SnapshotImpl snapshot = (SnapshotImpl)
                     TableManager.loadSnapshot(ROOT).atVersion(version).build(engine);
             DeltaFormat.requireReadable(snapshot, location);
             return snapshot;

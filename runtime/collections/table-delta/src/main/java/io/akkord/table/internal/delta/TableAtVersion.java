@@ -2,11 +2,12 @@ package io.akkord.table.internal.delta;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.engine.Workspace;
-import io.delta.kernel.Snapshot;
 import io.delta.kernel.data.FilteredColumnarBatch;
 import io.delta.kernel.data.Row;
 import io.delta.kernel.defaults.internal.json.JsonUtils;
 import io.delta.kernel.internal.InternalScanFileUtils;
+import io.delta.kernel.internal.ScanImpl;
+import io.delta.kernel.internal.SnapshotImpl;
 import io.delta.kernel.internal.TableConfig;
 import io.delta.kernel.internal.actions.AddFile;
 import io.delta.kernel.utils.CloseableIterator;
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
 final class TableAtVersion {
     private final DeltaLog log;
     private final KernelEngine engine;
-    private final Snapshot snapshot;
+    private final SnapshotImpl snapshot;
 
     TableAtVersion(DeltaLog log, long version, Workspace workspace) {
         this.log = log;
@@ -75,7 +76,7 @@ final class TableAtVersion {
 
     void forEachFile(Consumer<LoggedFile> action) throws IOException {
         forEachRow(
-                () -> snapshot.getScanBuilder().build().getScanFiles(engine, true),
+                () -> ((ScanImpl) snapshot.getScanBuilder().build()).getScanFiles(engine, true),
                 row -> action.accept(
                         LoggedFile.of(new AddFile(row.getStruct(InternalScanFileUtils.ADD_FILE_ORDINAL)))));
     }

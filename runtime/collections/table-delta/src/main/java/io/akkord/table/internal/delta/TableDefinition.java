@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.table.schema.Column;
 import io.akkord.table.source.parquet.TableField;
-import io.delta.kernel.Snapshot;
 import io.delta.kernel.defaults.internal.json.JsonUtils;
+import io.delta.kernel.internal.SnapshotImpl;
 import io.delta.kernel.internal.types.DataTypeJsonSerDe;
 import io.delta.kernel.types.StructType;
 import java.io.UncheckedIOException;
@@ -46,7 +46,7 @@ public record TableDefinition(Protocol protocol, String metadata) {
         }
     }
 
-    static TableDefinition of(Snapshot snapshot) {
+    static TableDefinition of(SnapshotImpl snapshot) {
         var protocol = snapshot.getProtocol();
         return new TableDefinition(
                 Protocol.of(

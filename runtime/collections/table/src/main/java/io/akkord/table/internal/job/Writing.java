@@ -112,7 +112,7 @@ final class Writing<W, R> implements Action<R> {
     private void recallPlans(Write<W> write) {
         if (write.attempt().isNamed()) {
             try {
-                var unused = body.apply(write.attempt().runner(), write.id());
+                var _ = body.apply(write.attempt().runner(), write.id());
             } catch (AkkordException failure) {
                 if (!Job.isFailure(failure)) {
                     throw failure;

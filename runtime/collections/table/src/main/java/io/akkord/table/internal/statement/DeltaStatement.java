@@ -90,7 +90,7 @@ final class DeltaStatement {
         expect("table");
         boolean mayExist = !replaces && takes("if", "not", "exists");
         url();
-        var unused = takes("using", "delta");
+        var _ = takes("using", "delta");
         List<String> keys = takes("partitioned", "by") ? names() : List.of();
         expect("as");
         TableWriter writer = query.apply(rest()).write().partitionBy(keys.toArray(String[]::new));
@@ -110,7 +110,7 @@ final class DeltaStatement {
         if (!overwrites) {
             expect("into");
         }
-        var unused = takes("table");
+        var _ = takes("table");
         List<String> columns = tables.delta(url()).columns();
         boolean isByName = takes("by", "name");
         if (!isByName && tokens.is(at, "(") && !beginsQuery(at + 1) && !tokens.is(at + 1, "(")) {
@@ -154,7 +154,7 @@ final class DeltaStatement {
     private String merge() {
         boolean evolves = takes("with", "schema", "evolution");
         expect("into");
-        var unused = tables.delta(url()).columns();
+        var _ = tables.delta(url()).columns();
         String alias = takes("as") || !tokens.is(at, "using") ? name() : "";
         expect("using");
         int begin = at;

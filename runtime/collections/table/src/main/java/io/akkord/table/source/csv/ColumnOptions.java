@@ -32,7 +32,7 @@ record ColumnOptions(boolean normalizesNames, List<CellType> candidates, List<Ce
                                 .filter(type -> type.kind() != CellType.Kind.TEXT)
                                 .sorted(Comparator.comparing(CellType::isNumber)
                                         .thenComparing(CellType::kind)
-                                        .thenComparing(CellType::precision))
+                                        .thenComparingInt(CellType::precision))
                                 .toList(),
                 options.list("types_by_position").stream().map(CellType::of).toList());
     }

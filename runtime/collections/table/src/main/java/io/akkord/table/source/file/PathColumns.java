@@ -136,7 +136,7 @@ public final class PathColumns {
         }
         RecordedKeyTypes.of(path.substring(path.lastIndexOf('/') + 1), all)
                 .forEach((key, type) ->
-                        recorded.computeIfAbsent(key, unused -> new HashSet<>()).add(type));
+                        recorded.computeIfAbsent(key, _ -> new HashSet<>()).add(type));
         return keys;
     }
 
