@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * The folder in which one run of tests keeps the files of its failures. A server may stop before its test is known to have
  * failed, so all servers leave their files here, and the folder is deleted at the end if nothing has failed.
  */
-final class KeptFiles implements ExtensionContext.Store.CloseableResource {
+final class KeptFiles implements AutoCloseable {
 
     /** The system property that tells servers the folder. */
     static final String PROPERTY = "testkit.kept";

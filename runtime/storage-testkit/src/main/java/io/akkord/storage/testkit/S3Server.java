@@ -18,7 +18,7 @@ public final class S3Server extends Server {
     private final Path buckets = Files.createDirectory(directory.resolve("buckets"));
 
     private S3Server() throws IOException {
-        super("com.fasterxml.jackson.core:jackson-annotations:2.22", "org.gaul:s3proxy:4.1.0");
+        super("com.fasterxml.jackson.core:jackson-annotations:2.23", "org.gaul:s3proxy:4.4.0");
         Files.write(
                 directory.resolve("s3proxy.conf"),
                 List.of(

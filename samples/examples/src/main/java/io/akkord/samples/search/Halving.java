@@ -30,7 +30,7 @@ public final class Halving {
     public static List<Integer> better(List<Integer> candidates, List<Double> scores) {
         return IntStream.range(0, candidates.size())
                 .boxed()
-                .sorted(Comparator.comparing((Integer i) -> -scores.get(i)))
+                .sorted(Comparator.comparingDouble((Integer i) -> -scores.get(i)))
                 .limit(candidates.size() / 2)
                 .sorted()
                 .map(candidates::get)

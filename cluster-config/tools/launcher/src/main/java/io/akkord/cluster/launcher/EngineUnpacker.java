@@ -23,6 +23,7 @@ public final class EngineUnpacker {
     private EngineUnpacker() {}
 
     /** Takes the jar and an empty folder. Fails if this machine cannot load the library from there. */
+    @SuppressWarnings("restricted")
     public static void main(String[] args) throws IOException {
         Path jar = Path.of(args[0]);
         Path folder = Path.of(args[1]).toAbsolutePath();

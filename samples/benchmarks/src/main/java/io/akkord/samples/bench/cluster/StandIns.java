@@ -54,7 +54,7 @@ final class StandIns implements AutoCloseable {
         StandIn.Host host =
                 new StandIn.Host(system, DirectConnections.get(system).to(directory), node.longUid(), result);
         IntStream.range(0, count).forEach(number -> all.add(new StandIn(host, number, slots, runTime)));
-        ScheduledFuture<?> unused = clock.scheduleAtFixedRate(
+        ScheduledFuture<?> _ = clock.scheduleAtFixedRate(
                 () -> all.forEach(each -> each.step(System.nanoTime())),
                 0,
                 StandIn.STEP.toNanos(),

@@ -45,6 +45,7 @@ final class Calibration {
         return count / seconds;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static long take(BlockingQueue<int[]> queue) {
         Map<Integer, Long> got = new HashMap<>();
         try {

@@ -61,7 +61,7 @@ public final class HistoryClients implements AutoCloseable {
     }
 
     private void repeat(int pauseSeconds, Runnable request) {
-        var unused = threads.scheduleWithFixedDelay(
+        var _ = threads.scheduleWithFixedDelay(
                 () -> {
                     try {
                         request.run();

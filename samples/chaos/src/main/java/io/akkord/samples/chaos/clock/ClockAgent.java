@@ -39,6 +39,7 @@ public final class ClockAgent implements ClassFileTransformer {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public byte @Nullable [] transform(
             @Nullable ClassLoader loader,
             @Nullable String name,

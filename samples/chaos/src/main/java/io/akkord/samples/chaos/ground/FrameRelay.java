@@ -119,6 +119,7 @@ final class FrameRelay {
     }
 
     /** Writes frames, each at its time, until the last one. */
+    @SuppressWarnings("ReferenceEquality")
     void write() {
         try (from;
                 to;

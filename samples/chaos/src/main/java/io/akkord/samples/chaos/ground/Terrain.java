@@ -42,7 +42,7 @@ public final class Terrain implements Ground, AutoCloseable {
         try {
             List<Integer> ports = new ArrayList<>(FreePorts.choose(2 * nodes.size()));
             for (NodeId node : nodes) {
-                place(node, ports.remove(0), ports.remove(0), disturbed);
+                place(node, ports.removeFirst(), ports.removeFirst(), disturbed);
                 if (node.coordinator()) {
                     relays.put(node, Relay.start(clientHost(), new InetSocketAddress(url.getHost(), url.getPort())));
                 }

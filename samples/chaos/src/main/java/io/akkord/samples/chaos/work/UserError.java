@@ -30,6 +30,7 @@ public enum UserError {
     /** A native library that is not installed. */
     UNSATISFIED_LINK(UnsatisfiedLinkError.class) {
         @Override
+        @SuppressWarnings("restricted")
         void raise() {
             System.loadLibrary("akkord-has-no-such-library");
         }
@@ -49,6 +50,7 @@ public enum UserError {
         }
     },
     /** What {@code Thread.stop} once threw. */
+    @SuppressWarnings("removal")
     THREAD_DEATH(ThreadDeath.class) {
         @Override
         void raise() {

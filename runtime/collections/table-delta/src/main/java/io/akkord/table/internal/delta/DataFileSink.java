@@ -78,7 +78,7 @@ public record DataFileSink(DeltaWrite write, TableDefinition table, List<Check> 
 
     /** Fails if rows with these columns can never be written, so that a job learns it before it runs. */
     void requireFitting(List<Column> columns) {
-        var unused = statement("", columns, Path.of(""));
+        var _ = statement("", columns, Path.of(""));
     }
 
     /** Fails like {@link #take} if a value does not fit its column, but stores nothing. */
