@@ -12,12 +12,12 @@ set "java=java.exe"
 if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java.exe"
 if not exist "%root%\pom.xml" if exist "%root%\..\runtime\" set "java=%root%\..\runtime\bin\java.exe"
 
-rem It answers, without starting a JVM: openjdk full version "17.0.15+6"
+rem It answers, without starting a JVM: openjdk full version "25.0.3+9-LTS"
 set "version="
 for /f "tokens=2,4" %%a in ('call "%java%" -fullversion 2^>^&1') do if "%%a"=="full" set "version=%%~b"
 if not defined version goto no_java
 for /f "delims=.+-" %%a in ("%version%") do set "major=%%a"
-if %major% lss 17 goto old_java
+if %major% lss 25 goto old_java
 
 :prepare
 if not exist "%jars%\classpath.txt" goto build
@@ -39,7 +39,7 @@ set "AKKORD_NO_BUILD=1"
 goto prepare
 
 :no_build
-echo akkord: the build failed, see above. It needs Maven 3.8.7 or later on the PATH. Try: mvn -Dquick package 1>&2
+echo akkord: the build failed, see above. It needs Maven 3.10 or later on the PATH. Try: mvn -Dquick package 1>&2
 exit /b 1
 
 :no_jars
@@ -47,9 +47,9 @@ echo akkord: the jars are missing. Install Akkord again, or in a checkout unset 
 exit /b 8
 
 :no_java
-echo akkord: "%java%" does not start. Install a JDK of version 17 or later, or set JAVA_HOME 1>&2
+echo akkord: "%java%" does not start. Install a JDK of version 25 or later, or set JAVA_HOME 1>&2
 exit /b 8
 
 :old_java
-echo akkord: "%java%" is Java %version%, but Akkord needs 17 or later. Set JAVA_HOME 1>&2
+echo akkord: "%java%" is Java %version%, but Akkord needs 25 or later. Set JAVA_HOME 1>&2
 exit /b 8

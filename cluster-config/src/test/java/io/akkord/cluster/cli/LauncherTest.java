@@ -62,7 +62,7 @@ class LauncherTest {
             Files.createSymbolicLink(bin.resolve(tool), tool(tool));
         }
         environment.put("PATH", bin.toString());
-        environment.put("JAVA_HOME", jdk("17.0.9").toString());
+        environment.put("JAVA_HOME", jdk("25.0.3").toString());
     }
 
     @Test
@@ -159,11 +159,18 @@ class LauncherTest {
     }
 
     @Test
-    void laterJavaIsKeptQuiet() throws Exception {
+    void javaIsKeptQuiet() throws Exception {
         built();
-        assertThat(run("list").out()).doesNotContain("--enable-native-access");
-        environment.put("JAVA_HOME", jdk("25").toString());
-        assertThat(run("list").out()).contains("--enable-native-access=ALL-UNNAMED");
+        assertThat(run("list").out())
+                .contains("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
+    }
+
+    @Test
+    void aLaterJavaIsAcceptedButGetsNoDeprecatedOption() throws Exception {
+        built();
+        assertThat(run("sql").out()).contains("-XX:-FlightRecorder");
+        environment.put("JAVA_HOME", jdk("26").toString());
+        assertThat(run("sql").out()).contains("io.akkord.cluster.cli.Main sql").doesNotContain("FlightRecorder");
     }
 
     @Test
@@ -183,7 +190,7 @@ class LauncherTest {
     @Test
     void whereThereIsNoLocaleFilesMayHaveAnyNameAllTheSame() throws Exception {
         built();
-        script(jdk("17.0.9").resolve("bin/java"), "echo \"${LC_ALL:-none} ${LANG:-none}\"");
+        script(jdk("25.0.3").resolve("bin/java"), "echo \"${LC_ALL:-none} ${LANG:-none}\"");
         assertThat(run("list").out()).isEqualTo("C.UTF-8 none\n");
         environment.put("LANG", "C");
         assertThat(run("list").out()).isEqualTo("C.UTF-8 C\n");
@@ -212,15 +219,17 @@ class LauncherTest {
         built();
         environment.put("JAVA_HOME", directory.resolve("nowhere").toString());
         assertRefused("there is no bin/java in it");
-        environment.put("JAVA_HOME", jdk("11.0.2").toString());
-        assertRefused("is Java 11.0.2, but Akkord needs 17 or later");
+        for (String version : List.of("1.8.0_472", "17.0.9", "24.0.2")) {
+            environment.put("JAVA_HOME", jdk(version).toString());
+            assertRefused("is Java " + version + ", but Akkord needs 25 or later");
+        }
         environment.remove("JAVA_HOME");
         assertRefused("there is no java on the PATH");
     }
 
     @Test
     void aMissingMavenIsNamedIfItIsNeeded() throws Exception {
-        assertRefused("there is no mvn on the PATH");
+        assertRefused("there is no mvn on the PATH, which builds Akkord on first use. Install Maven 3.10 or later");
         built();
         assertThat(run("list").code()).isZero();
     }
@@ -237,7 +246,7 @@ class LauncherTest {
         assertRefused("mkdir: Read-only file system. Make it writable");
         built();
         assertThat(run("list").out()).contains("-XX:SharedArchiveFile=");
-        Files.delete(root.resolve(TARGET + "/akkord-17.0.9.jsa"));
+        Files.delete(root.resolve(TARGET + "/akkord-25.0.3.jsa"));
         CommandRun without = run("list");
         assertThat(without.out()).contains("io.akkord.cluster.cli.Main list").doesNotContain("SharedArchiveFile");
         assertThat(without.err()).isEmpty();
@@ -306,7 +315,7 @@ class LauncherTest {
         assertThat(unpacked.resolve("libduckdb")).hasContent("whole");
 
         Files.delete(unpacked.resolve("libduckdb"));
-        script(jdk("17.0.9").resolve("bin/java"), "case $* in *EngineUnpacker*) exit 1;; esac; echo \"$*\"");
+        script(jdk("25.0.3").resolve("bin/java"), "case $* in *EngineUnpacker*) exit 1;; esac; echo \"$*\"");
         assertThat(run("sql").out()).contains(":" + lib.resolve("duckdb_jdbc-1.jar"));
     }
 
@@ -324,11 +333,12 @@ class LauncherTest {
     @Test
     void theRuntimeOfAnInstallationComesFirstAndNeedsNoOtherProgram() throws Exception {
         Path runtime = Files.move(jdk("25"), installed().resolve("runtime"));
+        environment.put("JAVA_HOME", jdk("17.0.9").toString());
         environment.put("PATH", directory.resolve("nowhere").toString());
         environment.put("AKKORD_CACHE", "off");
 
         CommandRun run = run("list");
-        assertThat(run.out()).contains("--enable-native-access");
+        assertThat(run.out()).contains("io.akkord.cluster.cli.Main list");
         assertThat(run.err()).isEmpty();
 
         Files.delete(runtime.resolve("bin/java"));
@@ -383,8 +393,7 @@ class LauncherTest {
         age(Files.writeString(samples.resolve("akkord-samples-1.jar"), "jar"), 10);
         Files.writeString(target.resolve("classpath.txt"), "./akkord-second.jar");
         Files.writeString(samples.resolve("classpath.txt"), "./first.jar:./akkord-second.jar");
-        Files.writeString(target.resolve("akkord-17.0.9.jsa"), "archive");
-        Files.writeString(target.resolve("akkord-25.jsa"), "archive");
+        Files.writeString(target.resolve("akkord-25.0.3.jsa"), "archive");
     }
 
     /** A tree as the archive has it; its script is the one that is run from then on. */

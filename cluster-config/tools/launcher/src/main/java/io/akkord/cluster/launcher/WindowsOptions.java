@@ -97,10 +97,11 @@ public final class WindowsOptions {
     }
 
     private static List<String> tuning(String command) {
-        List<String> options = new ArrayList<>(List.of("-Xshare:auto", "-Xlog:disable"));
-        if (Runtime.version().feature() >= 24) {
-            options.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
-        }
+        List<String> options = new ArrayList<>(List.of(
+                "-Xshare:auto",
+                "-Xlog:disable",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow"));
         boolean isServer = command.equals("node") || command.equals("chaos");
         if (LARGE.contains(command)) {
             options.add("-XX:MaxRAMPercentage=60");
