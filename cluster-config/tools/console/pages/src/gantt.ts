@@ -1,7 +1,7 @@
 /** Draws a timeline on a canvas, and finds what lies under a point of it. */
 
-import type { Timeline, Transfer } from "./answers";
-import { roundDuration } from "./format";
+import type { Timeline, Transfer } from "./answers.ts";
+import { roundDuration } from "./format.ts";
 
 export interface Span {
   from: number;
@@ -63,15 +63,19 @@ export function barsOf(timeline: Timeline): Bar[] {
 export class Gantt {
   readonly height: number;
   private readonly laneHeight: number;
+  private readonly timeline: Timeline;
+  private readonly bars: Bar[];
+  private readonly transfers: Transfer[];
+  private readonly span: Span;
+  private readonly width: number;
 
   /** Bars and transfers are those that are to be seen. */
-  constructor(
-    private readonly timeline: Timeline,
-    private readonly bars: Bar[],
-    private readonly transfers: Transfer[],
-    private readonly span: Span,
-    private readonly width: number,
-  ) {
+  constructor(timeline: Timeline, bars: Bar[], transfers: Transfer[], span: Span, width: number) {
+    this.timeline = timeline;
+    this.bars = bars;
+    this.transfers = transfers;
+    this.span = span;
+    this.width = width;
     this.laneHeight = Math.max(2, Math.min(34, Math.floor(640 / Math.max(1, timeline.lanes.length))));
     this.height = AXIS + this.laneHeight * timeline.lanes.length;
   }

@@ -8,11 +8,11 @@ export type Parameters = Record<string, string | number | undefined>;
 
 /** A question without an answer; a passing one is worth asking again. */
 export class Trouble extends Error {
-  constructor(
-    message: string,
-    readonly passes: boolean,
-  ) {
+  readonly passes: boolean;
+
+  constructor(message: string, passes: boolean) {
     super(message);
+    this.passes = passes;
   }
 }
 

@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { after, afterEach, before, test } from "node:test";
 import axe from "axe-core";
 import type { Browser, Page } from "playwright-core";
-import type { Counts, Failures, Forecast, Profile, Timeline } from "../src/answers";
-import { count, duration } from "../src/format";
-import { barsOf, Gantt, ticks } from "../src/gantt";
-import { launch } from "./browser";
+import type { Counts, Failures, Forecast, Profile, Timeline } from "../src/answers.ts";
+import { count, duration } from "../src/format.ts";
+import { barsOf, Gantt, ticks } from "../src/gantt.ts";
+import { launch } from "./browser.ts";
 import {
   akkord,
   classes,
@@ -23,7 +23,7 @@ import {
   startDemo,
   TOKENS,
   users,
-} from "./cluster";
+} from "./cluster.ts";
 
 const PAGES = ["Overview", "Graph", "Timeline", "Workers", "Critical path", "Failures", "Journal"];
 

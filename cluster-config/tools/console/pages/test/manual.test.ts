@@ -6,7 +6,7 @@ import { join, resolve } from "node:path";
 import { after, afterEach, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
-import { launch } from "./browser";
+import { launch } from "./browser.ts";
 
 const SITE = resolve("../../../../target/manual");
 const PHONE = { width: 375, height: 800 };

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { launch } from "./browser";
-import { akkord, compile, directory, endAll, program, start } from "./cluster";
+import { launch } from "./browser.ts";
+import { akkord, compile, directory, endAll, program, start } from "./cluster.ts";
 
 const journal = process.argv[2] ?? directory;
 const browser = await launch();
@@ -27,7 +27,7 @@ function spread(what: string, millis: number[]) {
 function zoom(): Promise<number[]> {
   return page.locator("canvas").evaluate(async (canvas) => {
     const frames: number[] = [];
-    for (let last = await new Promise(requestAnimationFrame); frames.length < 120; ) {
+    for (let last = await new Promise(requestAnimationFrame); frames.length < 120;) {
       canvas.dispatchEvent(new WheelEvent("wheel", { deltaY: frames.length % 60 < 30 ? -1 : 1, clientX: 600 }));
       const now = await new Promise(requestAnimationFrame);
       frames.push(now - last);
