@@ -1,5 +1,5 @@
 # Builds an extensible image on a full Linux distribution. In the unpacked Linux archive, run: docker build -t akkord .
-FROM eclipse-temurin:17-jdk-jammy
+FROM eclipse-temurin:25-jdk-noble
 
 # LightGBM links to libgomp.
 RUN apt-get update \
