@@ -30,8 +30,6 @@ def faults(site: Path) -> Iterator[str]:
                 continue
             path, _, anchor = map(unquote, html.unescape(url).partition("#"))
             target = os.path.normpath(site / path[1:] if path.startswith("/") else page.parent / (path or page.name))
-            if page.name == "constant-values.html":
-                anchor = ""  # The Javadoc tool of JDK 17 links to an anchor on this page that it does not write.
             if not os.path.exists(target) or (anchor and anchor not in anchors(target)):
                 yield f"{page} links to {url}, which does not exist"
 

@@ -22,7 +22,19 @@ def on_files(files: Files, config: MkDocsConfig) -> None:
         if file.is_file() and file.suffix not in (".xml", ".sh"):
             # The licenses of the Javadoc's scripts are copied as text, so that they do not become pages.
             name = re.sub(r"\.md$", ".txt", file.relative_to(JAVADOC).as_posix())
-            files.append(File.generated(config, f"api/{name}", abs_src_path=str(file)))
+            if file.suffix == ".html":
+                files.append(File.generated(config, f"api/{name}", content=with_anchors(file.read_text(encoding="utf-8"))))
+            else:
+                files.append(File.generated(config, f"api/{name}", abs_src_path=str(file)))
+
+
+def with_anchors(html: str) -> str:
+    """Adds the anchors for a record's undocumented type parameters, which the Javadoc tool links to but does not write."""
+    title = re.search(r'<h1 title="Record[^>]*>[^<]*&lt;(.*?)&gt;</h1>', html)
+    if not title:
+        return html
+    ids = [f'id="type-param-{name}"' for name in re.findall(r"(?:^|,)\s*(?:<wbr>)?(\w+)", title[1])]
+    return html.replace(title[0], "".join(f"<span {each}></span>" for each in ids if each not in html) + title[0])
 
 
 def on_page_content(html: str, page: Page, **_: object) -> str:
