@@ -12,24 +12,31 @@ permissions:
 
 jobs:
   tour:
-    name: ${{ matrix.os }}, Java ${{ matrix.java }}
+    name: ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, windows-2025]
-        java: [17, 25]
     defaults:
       run:
         shell: bash
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
+      - name: Install Maven 3.10, with the runner's own Maven
+        working-directory: ${{ runner.temp }}
+        env:
+          VERSION: 3.10.3
+        run: |
+          mvn -B -q -ntp dependency:copy "-Dartifact=org.apache.maven:apache-maven:$VERSION:tar.gz:bin" -DoutputDirectory=.
+          tar -xzf "apache-maven-$VERSION-bin.tar.gz"
+          echo "$RUNNER_TEMP/apache-maven-$VERSION/bin" >>"$GITHUB_PATH"
       - name: Install OpenMP, which LightGBM needs
         if: runner.os == 'macOS'
         run: brew install libomp
