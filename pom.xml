@@ -102,7 +102,7 @@
     <lightgbm.version>4.3.0-1</lightgbm.version>
     <libsvm.version>3.35</libsvm.version>
     <liblinear.version>2.44</liblinear.version>
-    <duckdb.version>2.0.1.0</duckdb.version>
+    <duckdb.version>2.0.0.1</duckdb.version>
     <awssdk.version>2.61.10</awssdk.version>
     <delta.version>4.5.0</delta.version>
     <iceberg.version>1.12.0</iceberg.version>
