@@ -3,6 +3,7 @@ package io.akkord.samples.bench;
 import io.akkord.api.AkkordException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -27,17 +28,28 @@ final class Footprint {
 
     private static List<MatchResult> ask(long pid, String command, Pattern wanted)
             throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(jcmd(), Long.toString(pid), command)
-                .redirectErrorStream(true)
-                .start();
-        String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        process.waitFor();
+        String answer = run(pid, command);
         List<MatchResult> found = wanted.matcher(answer).results().toList();
         if (found.isEmpty()) {
             throw new AkkordException("jcmd does not answer " + command + " for process " + pid + ", but says: "
                     + answer.lines().findFirst().orElse("nothing") + ". A JDK of the same user is needed");
         }
         return found;
+    }
+
+    /** A JVM is stopped while it writes its answer, so it would wait forever for itself to read a pipe. */
+    private static String run(long pid, String command) throws IOException, InterruptedException {
+        Path output = Files.createTempFile("jcmd-", ".txt");
+        try {
+            new ProcessBuilder(jcmd(), Long.toString(pid), command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start()
+                    .waitFor();
+            return new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
+        } finally {
+            Files.delete(output);
+        }
     }
 
     private static String jcmd() {
