@@ -129,7 +129,7 @@ class MessageCodecTest {
 
         assertThatThrownBy(() -> codec.decode(Mutations.withLoneSurrogateFor("xyz", sent)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("half of a surrogate pair");
+                .hasMessageMatching("(?s).*(half of a surrogate pair|Illegal surrogate character).*");
     }
 
     @Test

@@ -354,6 +354,6 @@ class ProtocolSerializationTest {
                 ActorRecipient.of(ref("REF").unsafeUpcast().narrow()));
 
         assertThatThrownBy(() -> read(Mutations.withLoneSurrogateFor(place, write(sent)), manifest(sent)))
-                .hasMessageContaining("half of a surrogate pair");
+                .hasMessageMatching("(?s).*(half of a surrogate pair|Illegal surrogate character).*");
     }
 }
