@@ -5,6 +5,7 @@ import io.akkord.api.Operation0;
 import io.akkord.api.Step;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.Workflow;
+import io.akkord.api.internal.reference.KotlinAdapters;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.InaccessibleObjectException;
@@ -82,8 +83,11 @@ public record Declaration(boolean isWorkflow, String name) {
         try {
             Method replacement = type.getDeclaredMethod("writeReplace");
             replacement.setAccessible(true);
-            if (!(replacement.invoke(operation) instanceof SerializedLambda lambda)
-                    || lambda.getImplMethodName().startsWith("lambda$")
+            if (!(replacement.invoke(operation) instanceof SerializedLambda compiled)) {
+                return Optional.empty();
+            }
+            SerializedLambda lambda = KotlinAdapters.bypass(type, compiled);
+            if (lambda.getImplMethodName().startsWith("lambda$")
                     || lambda.getImplClass().startsWith("java/")) {
                 return Optional.empty();
             }

@@ -1,6 +1,7 @@
 package io.akkord.execution.operation;
 
 import io.akkord.api.Operation;
+import io.akkord.api.internal.reference.KotlinAdapters;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.naming.StableNames;
 import java.lang.invoke.MethodHandle;
@@ -59,12 +60,15 @@ final class LambdaSource {
         if (replacement == null) {
             return null;
         }
+        Object described;
         try {
-            Object described = replacement.invokeExact((Object) operation);
-            return described instanceof SerializedLambda lambda ? lambda : null;
+            described = replacement.invokeExact((Object) operation);
         } catch (Throwable e) {
             return null;
         }
+        return described instanceof SerializedLambda lambda
+                ? KotlinAdapters.bypass(operation.getClass(), lambda)
+                : null;
     }
 
     /** How the classes are named that it speaks of. */

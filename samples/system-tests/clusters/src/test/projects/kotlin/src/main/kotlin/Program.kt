@@ -35,6 +35,20 @@ fun price(order: Order) = order.item.length * order.count
 
 fun ignore(x: Int) {}
 
+@Step("charge") fun charge(cents: Long, item: String) = "$item: $cents"
+
+@Step("notify") fun notify(item: String) {}
+
+/** The compiler puts an adapter in front of each of these functions, which must not hide their annotations. */
+fun recognizesSteps(akkord: Session) {
+    val charged = Task.call(::charge, 5L, "tea")
+    for (step in listOf(charged, Task.call(::notify, "tea"), Task.run(::notify, "tea"))) {
+        check(step.options().effect()) { "$step is no effect" }
+        akkord.compute(step)
+    }
+    check(akkord.compute(charged) == "tea: 5")
+}
+
 fun computes(akkord: Session) {
     val rate = 2
     val total = Task.call(::price, Order("tea", 7)).map { it * rate }
@@ -77,6 +91,7 @@ fun main(args: Array<String>) {
     for (akkord in listOf(Akkord.inline(), Akkord.local(), Akkord.connect(args[0]))) {
         akkord.use {
             computes(it)
+            recognizesSteps(it)
             refuses(it)
             println("right")
         }

@@ -3,6 +3,7 @@ package io.akkord.stream.internal.job;
 import io.akkord.api.Operation;
 import io.akkord.api.Portable;
 import io.akkord.api.StableHash;
+import io.akkord.api.internal.reference.KotlinAdapters;
 import io.akkord.bag.exchange.Keys;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.InaccessibleObjectException;
@@ -66,9 +67,10 @@ final class FunctionHash {
     private static long ofLambda(Object function) throws ReflectiveOperationException {
         Method describe = function.getClass().getDeclaredMethod("writeReplace");
         describe.setAccessible(true);
-        if (!(describe.invoke(function) instanceof SerializedLambda lambda)) {
+        if (!(describe.invoke(function) instanceof SerializedLambda compiled)) {
             return 0;
         }
+        SerializedLambda lambda = KotlinAdapters.bypass(function.getClass(), compiled);
         String method = lambda.getImplMethodName();
         return of(List.of(
                 method.contains("$") ? "" : lambda.getImplClass() + "." + method,

@@ -1,0 +1,174 @@
+package io.akkord.api.internal.reference;
+
+import io.akkord.api.Step;
+import io.akkord.api.Workflow;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.MethodHandleInfo;
+import java.lang.invoke.SerializedLambda;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Kotlin 2.5 compiles a function reference to a private adapter that calls the function, where Java and earlier versions
+ * of Kotlin name the function itself. The adapter hides the function's name, its annotations and its receiver.
+ */
+public final class KotlinAdapters {
+
+    private record Target(int kind, String owner, String name, String descriptor) {}
+
+    /** The target of each adapter that the class of a function stands for. */
+    private static final ClassValue<Map<String, Optional<Target>>> TARGETS = new ClassValue<>() {
+        @Override
+        protected Map<String, Optional<Target>> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
+        }
+    };
+
+    private KotlinAdapters() {}
+
+    /**
+     * Returns the description of a reference to the function that an adapter calls. Any other description is returned
+     * unchanged.
+     *
+     * @param function the class of the object that is described
+     */
+    public static SerializedLambda bypass(Class<?> function, SerializedLambda lambda) {
+        String method = lambda.getImplMethodName();
+        if (lambda.getImplMethodKind() != MethodHandleInfo.REF_invokeStatic
+                || !method.contains("$")
+                || method.contains("lambda$")) {
+            return lambda;
+        }
+        return TARGETS.get(function)
+                .computeIfAbsent(method, _ -> find(function.getNestHost(), lambda))
+                .map(target -> new SerializedLambda(
+                        function.getNestHost(),
+                        lambda.getFunctionalInterfaceClass(),
+                        lambda.getFunctionalInterfaceMethodName(),
+                        lambda.getFunctionalInterfaceMethodSignature(),
+                        target.kind(),
+                        target.owner(),
+                        target.name(),
+                        target.descriptor(),
+                        lambda.getInstantiatedMethodType(),
+                        IntStream.range(0, lambda.getCapturedArgCount())
+                                .mapToObj(lambda::getCapturedArg)
+                                .toArray()))
+                .orElse(lambda);
+    }
+
+    private static Optional<Target> find(Class<?> host, SerializedLambda lambda) {
+        if (Stream.of(host.getDeclaredAnnotations())
+                .noneMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"))) {
+            return Optional.empty();
+        }
+        try (InputStream file = host.getResourceAsStream("/" + lambda.getImplClass() + ".class")) {
+            return file == null
+                    ? Optional.empty()
+                    : ClassFile.of().parse(file.readAllBytes()).methods().stream()
+                            .filter(method -> method.methodName().equalsString(lambda.getImplMethodName())
+                                    && method.methodType().equalsString(lambda.getImplMethodSignature()))
+                            .findFirst()
+                            .flatMap(adapter -> onlyCall(adapter).filter(call -> canReplace(adapter, call, host)))
+                            .map(KotlinAdapters::target);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the class file of " + lambda.getImplClass() + " cannot be read", e);
+        }
+    }
+
+    /** Returns the call of a method that does nothing but check its parameters for null and pass them on in order. */
+    private static Optional<InvokeInstruction> onlyCall(MethodModel adapter) {
+        List<Instruction> code = adapter.code().stream()
+                .flatMap(body -> body.elementStream())
+                .filter(Instruction.class::isInstance)
+                .map(Instruction.class::cast)
+                .toList();
+        int at = 0;
+        while (at + 2 < code.size()
+                && code.get(at + 2) instanceof InvokeInstruction check
+                && check.name().equalsString("checkNotNullParameter")) {
+            at += 3;
+        }
+        int slot = 0;
+        for (int left = adapter.methodTypeSymbol().parameterCount(); left > 0; left--) {
+            if (at == code.size() || !(code.get(at++) instanceof LoadInstruction load) || load.slot() != slot) {
+                return Optional.empty();
+            }
+            slot += load.typeKind().slotSize();
+        }
+        return at < code.size()
+                        && code.get(at) instanceof InvokeInstruction call
+                        && code.subList(at + 1, code.size()).stream().allMatch(KotlinAdapters::onlyReturns)
+                ? Optional.of(call)
+                : Optional.empty();
+    }
+
+    private static boolean onlyReturns(Instruction instruction) {
+        return instruction instanceof ReturnInstruction
+                || (instruction instanceof FieldInstruction field
+                        && field.owner().name().equalsString("kotlin/Unit"));
+    }
+
+    /**
+     * An adapter has the name of its function, unlike a local function that happens to call only one other. One that
+     * supplies {@code Unit} as the result is kept, unless it would hide a step or a workflow.
+     */
+    private static boolean canReplace(MethodModel adapter, InvokeInstruction call, Class<?> host) {
+        MethodTypeDesc called = call.typeSymbol();
+        List<ClassDesc> parameters = new ArrayList<>(adapter.methodTypeSymbol().parameterList());
+        if (call.opcode() != Opcode.INVOKESTATIC && !parameters.isEmpty()) {
+            parameters.removeFirst();
+        }
+        String name = ".+\\$" + Pattern.quote(call.name().stringValue()) + "(__proxy)?(\\$\\d+)?";
+        return adapter.methodName().stringValue().matches(name)
+                && parameters.equals(called.parameterList())
+                && (called.returnType().equals(adapter.methodTypeSymbol().returnType())
+                        || (called.returnType().equals(ConstantDescs.CD_void) && isDeclared(call, host)));
+    }
+
+    private static boolean isDeclared(InvokeInstruction call, Class<?> host) {
+        try {
+            Class<?> owner =
+                    Class.forName(call.owner().asInternalName().replace('/', '.'), false, host.getClassLoader());
+            return Stream.concat(Stream.of(owner.getDeclaredMethods()), Stream.of(owner.getMethods()))
+                    .filter(method -> call.name().equalsString(method.getName()))
+                    .anyMatch(method ->
+                            method.isAnnotationPresent(Step.class) || method.isAnnotationPresent(Workflow.class));
+        } catch (ClassNotFoundException absent) {
+            return false;
+        }
+    }
+
+    private static Target target(InvokeInstruction call) {
+        int kind = switch (call.opcode()) {
+            case INVOKESTATIC -> MethodHandleInfo.REF_invokeStatic;
+            case INVOKEINTERFACE -> MethodHandleInfo.REF_invokeInterface;
+            case INVOKESPECIAL -> MethodHandleInfo.REF_invokeSpecial;
+            default -> MethodHandleInfo.REF_invokeVirtual;
+        };
+        return new Target(
+                kind,
+                call.owner().asInternalName(),
+                call.name().stringValue(),
+                call.type().stringValue());
+    }
+}
