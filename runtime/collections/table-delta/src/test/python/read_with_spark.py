@@ -5,6 +5,8 @@ import sys
 
 from pyspark.sql import SparkSession
 
+# Spark 4.1 supports Java only up to 21, so its environment has a JDK of its own.
+os.environ["JAVA_HOME"] = os.path.join(sys.prefix, "lib", "jvm")
 os.environ["SPARK_LOCAL_IP"] = "127.0.0.1"
 SETTINGS = {
     "spark.ui.enabled": "false",

@@ -184,7 +184,7 @@ class RandomWritesTest extends WithDeltaTable {
     }
 
     private static void checkWithSpark(List<Sequence> sample) throws Exception {
-        String jars = String.join(File.pathSeparator, Jars.of("io.delta:delta-spark_2.13:4.0.0"));
+        String jars = String.join(File.pathSeparator, Jars.of("io.delta:delta-spark_4.1_2.13:4.4.1"));
 
         new PythonScript("AKKORD_SPARK", Assumptions::abort)
                 .run(
