@@ -258,7 +258,8 @@ class JdbcSinkTest {
         assertFailsWhileEmpty(Jdbc.at(in.url(), TestDatabase.login("mistyped")).upsert("target", "k"), "password");
         assertFailsWhileEmpty(Jdbc.at(in.url(), user).upsert("target", "k"), "password");
         assertFailsWhileEmpty(Jdbc.at(in.url(), user.passwordFile("missing")).upsert("target", "k"), "missing");
-        assertFailsWhileEmpty(in.jdbc("_typo").upsert("target", "k"), "streams_typo");
+        String mistypedUrl = in.url().replace("/streams", "/streams_typo");
+        assertFailsWhileEmpty(Jdbc.at(mistypedUrl, in.login()).upsert("target", "k"), "streams_typo");
         assertFailsWhileEmpty(Jdbc.at("jdbc:none:", user).upsert("target", "k"), "put its jar");
     }
 

@@ -61,7 +61,7 @@ final class MariaDbServer {
         StringBuilder log = new StringBuilder();
         for (String line = output.readLine(); line != null; line = output.readLine()) {
             if (line.contains("ready for connections")) {
-                return "jdbc:mariadb://127.0.0.1:" + port + "/streams";
+                return "jdbc:mariadb://127.0.0.1:" + port + "/streams?sslMode=disable";
             }
             log.append('\n').append(line);
         }

@@ -69,7 +69,7 @@ public enum TestDatabase {
 
     /** Another URL gets new connections. */
     Jdbc jdbc(String parameters) throws IOException, SQLException {
-        return Jdbc.at(url() + parameters, login);
+        return Jdbc.at(url() + (url().contains("?") ? parameters.replace('?', '&') : parameters), login);
     }
 
     /** Leaves a transaction open. On PostgreSQL it belongs to another user, whose activity is hidden from the stream's. */
