@@ -46,6 +46,12 @@
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-cluster-sharding-typed_${scala.binary.version}</artifactId>
     </dependency>
+    <!-- A library of sharding brings an older version, which cannot read the class files of Java 25. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-stream_${scala.binary.version}</artifactId>
