@@ -2,6 +2,7 @@ package io.akkord.samples.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.cluster.jvm.RestrictedAccess;
 import io.akkord.cluster.process.JvmFlags;
 import java.io.IOException;
 import java.io.InputStream;
@@ -224,6 +225,7 @@ final class UserProject {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         List<String> command = new ArrayList<>(List.of(java.toString(), "-Xlog:disable", "-cp", path));
         command.addAll(JvmFlags.QUICK.with("-Xmx300m").flags());
+        command.addAll(RestrictedAccess.options());
         command.addAll(javaOptions);
         words.forEach(command::add);
         return process(command);

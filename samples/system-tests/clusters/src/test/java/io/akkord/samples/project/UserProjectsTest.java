@@ -230,7 +230,7 @@ final class UserProjectsTest {
     @Test
     void springBootKeepsItsLoggingAndItsJackson() throws Exception {
         UserProject project = UserProject.resolve("spring-boot", directory);
-        assertThat(project.libraries()).contains("jackson-core-2.18.2.jar", "logback-classic-1.5.12.jar");
+        assertThat(project.libraries()).contains("jackson-core-2.21.4.jar", "logback-classic-1.5.34.jar");
         Run run = project.run("--logging.file.name=program.log");
         assertThat(run.out()).as(run.err()).contains("Started Program in", "computed [4,9]");
         assertThat(run.err()).isEmpty();
