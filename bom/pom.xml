@@ -209,6 +209,15 @@
   <build>
     <pluginManagement>
       <plugins>
+        <!-- So that "mvn surefire:test -Dtest=..." in the root passes this module, which has no tests. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-surefire-plugin</artifactId>
+          <version>3.7.0</version>
+          <configuration>
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+          </configuration>
+        </plugin>
         <!-- So that "mvn spotless:apply" in the root finds it here, too. -->
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
