@@ -18,6 +18,8 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
+import java.net.URL;
+import java.net.URLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,18 +83,28 @@ public final class KotlinAdapters {
                 .noneMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"))) {
             return Optional.empty();
         }
-        try (InputStream file = host.getResourceAsStream("/" + lambda.getImplClass() + ".class")) {
-            return file == null
-                    ? Optional.empty()
-                    : ClassFile.of().parse(file.readAllBytes()).methods().stream()
-                            .filter(method -> method.methodName().equalsString(lambda.getImplMethodName())
-                                    && method.methodType().equalsString(lambda.getImplMethodSignature()))
-                            .findFirst()
-                            .flatMap(adapter -> onlyCall(adapter).filter(call -> canReplace(adapter, call, host)))
-                            .map(KotlinAdapters::target);
+        // getResourceAsStream would report an I/O error as a missing file.
+        URL location = host.getResource("/" + lambda.getImplClass() + ".class");
+        if (location == null) {
+            return Optional.empty();
+        }
+        try (InputStream file = uncached(location).getInputStream()) {
+            return ClassFile.of().parse(file.readAllBytes()).methods().stream()
+                    .filter(method -> method.methodName().equalsString(lambda.getImplMethodName())
+                            && method.methodType().equalsString(lambda.getImplMethodSignature()))
+                    .findFirst()
+                    .flatMap(adapter -> onlyCall(adapter).filter(call -> canReplace(adapter, call, host)))
+                    .map(KotlinAdapters::target);
         } catch (IOException e) {
             throw new UncheckedIOException("the class file of " + lambda.getImplClass() + " cannot be read", e);
         }
+    }
+
+    /** A cached connection would keep the jar of a program open after the program has ended. */
+    private static URLConnection uncached(URL location) throws IOException {
+        URLConnection connection = location.openConnection();
+        connection.setUseCaches(false);
+        return connection;
     }
 
     /** Returns the call of a method that does nothing but check its parameters for null and pass them on in order. */
