@@ -1,5 +1,6 @@
 package io.akkord.api.internal.reference;
 
+import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Step;
 import io.akkord.api.Workflow;
 import java.io.IOException;
@@ -57,7 +58,7 @@ public final class KotlinAdapters {
         String method = lambda.getImplMethodName();
         if (lambda.getImplMethodKind() != MethodHandleInfo.REF_invokeStatic
                 || !method.contains("$")
-                || method.contains("lambda$")) {
+                || method.startsWith("lambda$")) {
             return lambda;
         }
         return TARGETS.get(function)
@@ -93,7 +94,7 @@ public final class KotlinAdapters {
                     .filter(method -> method.methodName().equalsString(lambda.getImplMethodName())
                             && method.methodType().equalsString(lambda.getImplMethodSignature()))
                     .findFirst()
-                    .flatMap(adapter -> onlyCall(adapter).filter(call -> canReplace(adapter, call, host)))
+                    .flatMap(adapter -> replacement(adapter, host))
                     .map(KotlinAdapters::target);
         } catch (IOException e) {
             throw new UncheckedIOException("the class file of " + lambda.getImplClass() + " cannot be read", e);
@@ -105,6 +106,33 @@ public final class KotlinAdapters {
         URLConnection connection = location.openConnection();
         connection.setUseCaches(false);
         return connection;
+    }
+
+    /** @throws OperationRefusedException if the adapter must be kept although it hides a step or a workflow */
+    private static Optional<InvokeInstruction> replacement(MethodModel adapter, Class<?> host) {
+        Optional<InvokeInstruction> found = onlyCall(adapter).filter(call -> canReplace(adapter, call, host));
+        if (found.isEmpty()) {
+            for (var element : adapter.code().orElseThrow()) {
+                if (element instanceof InvokeInstruction call
+                        && isNamedAfter(adapter, call)
+                        && isDeclared(call, host)) {
+                    throw new OperationRefusedException("the reference to the step or workflow " + functionOf(call)
+                            + " relies on default arguments, varargs or a conversion, so Kotlin hides its annotation;"
+                            + " pass every parameter with its declared type");
+                }
+            }
+        }
+        return found;
+    }
+
+    private static String functionOf(InvokeInstruction call) {
+        return call.name().stringValue().replaceFirst("\\$default$", "");
+    }
+
+    private static boolean isNamedAfter(MethodModel adapter, InvokeInstruction call) {
+        return adapter.methodName()
+                .stringValue()
+                .matches(".+\\$" + Pattern.quote(functionOf(call)) + "(__proxy)?(\\$\\d+)?");
     }
 
     /** Returns the call of a method that does nothing but check its parameters for null and pass them on in order. */
@@ -150,8 +178,7 @@ public final class KotlinAdapters {
         if (call.opcode() != Opcode.INVOKESTATIC && !parameters.isEmpty()) {
             parameters.removeFirst();
         }
-        String name = ".+\\$" + Pattern.quote(call.name().stringValue()) + "(__proxy)?(\\$\\d+)?";
-        return adapter.methodName().stringValue().matches(name)
+        return isNamedAfter(adapter, call)
                 && parameters.equals(called.parameterList())
                 && (called.returnType().equals(adapter.methodTypeSymbol().returnType())
                         || (called.returnType().equals(ConstantDescs.CD_void) && isDeclared(call, host)));
@@ -162,7 +189,7 @@ public final class KotlinAdapters {
             Class<?> owner =
                     Class.forName(call.owner().asInternalName().replace('/', '.'), false, host.getClassLoader());
             return Stream.concat(Stream.of(owner.getDeclaredMethods()), Stream.of(owner.getMethods()))
-                    .filter(method -> call.name().equalsString(method.getName()))
+                    .filter(method -> functionOf(call).equals(method.getName()))
                     .anyMatch(method ->
                             method.isAnnotationPresent(Step.class) || method.isAnnotationPresent(Workflow.class));
         } catch (ClassNotFoundException absent) {

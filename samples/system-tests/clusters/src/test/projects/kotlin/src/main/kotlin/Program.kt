@@ -39,6 +39,8 @@ fun ignore(x: Int) {}
 
 @Step("notify") fun notify(item: String) {}
 
+@Step("discount") fun discount(cents: Long, percent: Int = 10) = cents * percent / 100
+
 /** The compiler puts an adapter in front of each of these functions, which must not hide their annotations. */
 fun recognizesSteps(akkord: Session) {
     val charged = Task.call(::charge, 5L, "tea")
@@ -47,6 +49,7 @@ fun recognizesSteps(akkord: Session) {
         akkord.compute(step)
     }
     check(akkord.compute(charged) == "tea: 5")
+    check(runCatching { Task.call(::discount, 5L) }.exceptionOrNull() is OperationRefusedException)
 }
 
 fun computes(akkord: Session) {
