@@ -17,10 +17,9 @@ import io.akkord.api.Session;
 import io.akkord.api.SettingsException;
 import io.akkord.api.Task;
 import io.akkord.cluster.node.AkkordNode;
+import io.akkord.cluster.process.FreePorts;
 import io.akkord.persistence.store.JournalUnavailableException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -76,10 +75,7 @@ class AkkordTest {
             assertComputes(node.akkord());
             assertThat(node.address().port()).isZero();
         }
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.choose(1).getFirst();
         try (AkkordNode node =
                         AkkordNode.startLocal(settings.withValue("akkord.port", ConfigValueFactory.fromAnyRef(port)));
                 Session session = Akkord.connect("127.0.0.1:" + port)) {
@@ -153,10 +149,7 @@ class AkkordTest {
     void aSystemWaitsForTheJoinThatItHasBegunUntilItsTimeLimit() throws Exception {
         String settings =
                 "include \"akkord/client.conf\", akkord.join = [\"127.0.0.1:%d\"], akkord.worker.orphan-timeout = 1500ms";
-        int closed;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            closed = socket.getLocalPort();
-        }
+        int closed = FreePorts.choose(1).getFirst();
         withSystem(
                 settings.formatted(closed),
                 system -> assertThatThrownBy(() -> assertComputes(Akkord.get(system)))

@@ -14,12 +14,14 @@ import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.client.Gateways;
+import io.akkord.execution.transfer.PortRange;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,8 +35,10 @@ class GatewayClientTest {
     private final int port = freePort();
     private final ActorSystem<Void> outside = system("outside", 0);
 
+    /** The range is below that of outgoing connections, which might take the port while its gateway is down. */
     private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket socket = new PortRange(11_000, 11_999, Set.of())
+                .listen(0, free -> new ServerSocket(free, 1, InetAddress.getLoopbackAddress()))) {
             return socket.getLocalPort();
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);

@@ -76,7 +76,8 @@ class AkkordNodeTest {
 
     @Test
     void aClientThatIsNotFullyUpNoticesThatItsCoordinatorWasReplaced() throws Exception {
-        AkkordNode first = coordinator();
+        // An outgoing connection might take an ephemeral port before the second coordinator listens on it.
+        AkkordNode first = start("coordinator", "akkord { port = 0, port-range = 10000-10999 }", coordinators);
         HostPort address = first.address();
         try (AkkordNode client =
                 start("client", "akka.cluster.min-nr-of-members = 9, akkord.join = [\"" + address + "\"]", workers)) {

@@ -2,14 +2,14 @@ package io.akkord.cluster.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Ports for processes that must know each other's before they start. */
+/** Ports for processes whose address must be known before they start, or must survive a restart. Thread-safe. */
 public final class FreePorts {
 
     /** Below those that Linux and others give to outgoing connections, which might take one while its node is down. */
@@ -17,39 +17,43 @@ public final class FreePorts {
 
     private static final int COUNT = 12_000;
 
+    /**
+     * A TCP port looks free until its process listens, and again while that process is down. The UDP port with the same
+     * number therefore marks it as chosen for every JVM on this machine, and the mark ends with this one.
+     */
+    private static final List<DatagramSocket> RESERVATIONS = new ArrayList<>();
+
     private FreePorts() {}
 
-    /** Different ports of the loopback interface that nobody listened on a moment ago. */
+    /** TCP ports of the loopback interface that nobody listens on, and that no running JVM has chosen with this method. */
     public static List<Integer> choose(int count) {
-        List<ServerSocket> open = new ArrayList<>();
-        try {
-            int next = ThreadLocalRandom.current().nextInt(COUNT);
-            for (int tries = 0; open.size() < count && tries < COUNT; tries++) {
-                listen(LOWEST + (next + tries) % COUNT).ifPresent(open::add);
-            }
-            if (open.size() < count) {
-                throw new UncheckedIOException(
-                        new IOException("of the ports from " + LOWEST + " on, only " + open.size() + " are free"));
-            }
-            return open.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
-            open.forEach(FreePorts::close);
-        }
+        return choose(count, LOWEST + ThreadLocalRandom.current().nextInt(COUNT));
     }
 
-    private static Optional<ServerSocket> listen(int port) {
-        try {
-            return Optional.of(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
-        } catch (IOException e) {
-            return Optional.empty();
+    static synchronized List<Integer> choose(int count, int firstCandidate) {
+        List<Integer> ports = new ArrayList<>();
+        for (int tries = 0; ports.size() < count && tries < COUNT; tries++) {
+            int port = LOWEST + (firstCandidate - LOWEST + tries) % COUNT;
+            if (reserve(port)) {
+                ports.add(port);
+            }
         }
+        if (ports.size() < count) {
+            throw new UncheckedIOException(
+                    new IOException("of the ports from " + LOWEST + " on, only " + ports.size() + " are free"));
+        }
+        return List.copyOf(ports);
     }
 
-    private static void close(ServerSocket socket) {
+    /** The reservation comes first, because even a brief listener could keep the port's owner from starting. */
+    private static boolean reserve(int port) {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
         try {
-            socket.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            RESERVATIONS.add(new DatagramSocket(port, loopback));
+            new ServerSocket(port, 1, loopback).close();
+            return true;
+        } catch (IOException taken) {
+            return false;
         }
     }
 }

@@ -36,9 +36,9 @@ public interface Ground {
         return Optional.empty();
     }
 
-    /** On loopback: a coordinator has a port of its own unless it is alone, a worker any. */
+    /** Places on loopback, where each coordinator has a reserved port and a worker takes any. */
     static Ground loopback(int coordinators) {
-        List<Integer> ports = coordinators == 1 ? List.of(0) : FreePorts.choose(coordinators);
+        List<Integer> ports = FreePorts.choose(coordinators);
         return new Ground() {
             @Override
             public Seat coordinator(int number) {

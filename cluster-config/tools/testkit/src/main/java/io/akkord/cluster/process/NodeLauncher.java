@@ -33,7 +33,7 @@ final class NodeLauncher {
         this.temporary = freshTemporary(plan.directory());
     }
 
-    /** Where several coordinators listen; one alone chooses a port by itself. */
+    /** Where the coordinators listen. A ground may give port 0 to a single one, which then chooses its own. */
     List<HostPort> coordinatorAddresses() {
         return IntStream.range(0, plan.coordinators())
                 .mapToObj(number -> ground.coordinator(number).address())

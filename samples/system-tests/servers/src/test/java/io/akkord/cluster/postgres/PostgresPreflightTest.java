@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeout;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.cluster.cli.CommandRun;
 import io.akkord.cluster.node.AkkordNode;
+import io.akkord.cluster.process.FreePorts;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.store.JournalUnavailableException;
@@ -38,11 +39,8 @@ class PostgresPreflightTest {
     Path directory;
 
     @Test
-    void aServerThatIsNotThereIsNamed() throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+    void aServerThatIsNotThereIsNamed() {
+        int port = FreePorts.choose(1).getFirst();
         assertRefused(
                         at(SharedServer.journal(), "jdbc:postgresql://127.0.0.1:" + port + "/akkord"),
                         "no server answers")
