@@ -1159,11 +1159,6 @@
                 <exclude>io/akkord/storage/Listing.java</exclude>
                 <exclude>io/akkord/storage/TableFormats.java</exclude>
               </sourceFileExcludes>
-              <!-- This source path has no sources. The javadoc of JDK 17 crashes on some internal types unless it reads their class files. -->
-              <additionalOptions>
-                <option>-sourcepath</option>
-                <option>.</option>
-              </additionalOptions>
               <!-- This creates the output folder, so a module without API still gets the jar that Maven Central requires. -->
               <javadocOptionsDir>${project.build.directory}/reports/apidocs</javadocOptionsDir>
             </configuration>
