@@ -21,7 +21,6 @@ import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
 import java.net.URL;
 import java.net.URLConnection;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,7 +93,7 @@ public final class KotlinAdapters {
                     .filter(method -> method.methodName().equalsString(lambda.getImplMethodName())
                             && method.methodType().equalsString(lambda.getImplMethodSignature()))
                     .findFirst()
-                    .flatMap(adapter -> replacement(adapter, host))
+                    .flatMap(adapter -> replacement(adapter, host, lambda.getCapturedArgCount()))
                     .map(KotlinAdapters::target);
         } catch (IOException e) {
             throw new UncheckedIOException("the class file of " + lambda.getImplClass() + " cannot be read", e);
@@ -109,16 +108,17 @@ public final class KotlinAdapters {
     }
 
     /** @throws OperationRefusedException if the adapter must be kept although it hides a step or a workflow */
-    private static Optional<InvokeInstruction> replacement(MethodModel adapter, Class<?> host) {
-        Optional<InvokeInstruction> found = onlyCall(adapter).filter(call -> canReplace(adapter, call, host));
+    private static Optional<InvokeInstruction> replacement(MethodModel adapter, Class<?> host, int captured) {
+        Optional<InvokeInstruction> found = onlyCall(adapter).filter(call -> canReplace(adapter, call, host, captured));
         if (found.isEmpty()) {
             for (var element : adapter.code().orElseThrow()) {
                 if (element instanceof InvokeInstruction call
                         && isNamedAfter(adapter, call)
                         && isDeclared(call, host)) {
-                    throw new OperationRefusedException("the reference to the step or workflow " + functionOf(call)
-                            + " relies on default arguments, varargs or a conversion, so Kotlin hides its annotation;"
-                            + " pass every parameter with its declared type");
+                    throw new OperationRefusedException("Kotlin adapts the reference to the step or workflow "
+                            + functionOf(call) + " and thereby hides its annotation; pass every parameter as an"
+                            + " argument of its declared type, and avoid varargs, type parameters, value classes and"
+                            + " @JvmStatic in an object");
                 }
             }
         }
@@ -169,19 +169,23 @@ public final class KotlinAdapters {
     }
 
     /**
-     * An adapter has the name of its function, unlike a local function that happens to call only one other. One that
-     * supplies {@code Unit} as the result is kept, unless it would hide a step or a workflow.
+     * An adapter usually has the name of its function, unlike a local function that happens to call only one other. A step or
+     * workflow is also accepted under another name, as an internal function has one, and if the adapter supplies {@code Unit}
+     * as its result. It cannot take captured arguments other than its receiver.
      */
-    private static boolean canReplace(MethodModel adapter, InvokeInstruction call, Class<?> host) {
+    private static boolean canReplace(MethodModel adapter, InvokeInstruction call, Class<?> host, int captured) {
         MethodTypeDesc called = call.typeSymbol();
-        List<ClassDesc> parameters = new ArrayList<>(adapter.methodTypeSymbol().parameterList());
-        if (call.opcode() != Opcode.INVOKESTATIC && !parameters.isEmpty()) {
-            parameters.removeFirst();
+        List<ClassDesc> parameters = adapter.methodTypeSymbol().parameterList();
+        int receivers = call.opcode() == Opcode.INVOKESTATIC ? 0 : 1;
+        if (parameters.size() < receivers
+                || !parameters.subList(receivers, parameters.size()).equals(called.parameterList())) {
+            return false;
         }
-        return isNamedAfter(adapter, call)
-                && parameters.equals(called.parameterList())
-                && (called.returnType().equals(adapter.methodTypeSymbol().returnType())
-                        || (called.returnType().equals(ConstantDescs.CD_void) && isDeclared(call, host)));
+        boolean hasSameResult =
+                called.returnType().equals(adapter.methodTypeSymbol().returnType());
+        return isDeclared(call, host)
+                ? captured <= receivers && (hasSameResult || called.returnType().equals(ConstantDescs.CD_void))
+                : hasSameResult && isNamedAfter(adapter, call);
     }
 
     private static boolean isDeclared(InvokeInstruction call, Class<?> host) {
@@ -192,7 +196,7 @@ public final class KotlinAdapters {
                     .filter(method -> functionOf(call).equals(method.getName()))
                     .anyMatch(method ->
                             method.isAnnotationPresent(Step.class) || method.isAnnotationPresent(Workflow.class));
-        } catch (ClassNotFoundException absent) {
+        } catch (ClassNotFoundException | LinkageError absent) {
             return false;
         }
     }
