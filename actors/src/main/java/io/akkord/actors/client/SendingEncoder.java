@@ -74,6 +74,11 @@ final class SendingEncoder implements ValueEncoder {
     }
 
     @Override
+    public void requireNoStepCall(Operation operation, OperationSpec spec) {
+        encoder.requireNoStepCall(operation, spec);
+    }
+
+    @Override
     public byte[] value(Object value, Supplier<String> path) {
         byte[] encoded = encoder.value(value, path);
         if (shell != null) {

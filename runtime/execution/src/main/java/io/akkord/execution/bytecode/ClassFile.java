@@ -21,6 +21,13 @@ public final class ClassFile {
     /** A field or method that an instruction or a lambda refers to. */
     public record Use(Kind kind, String owner, String name) {}
 
+    /**
+     * An instruction that invokes a method.
+     *
+     * @param caller the name and descriptor of the method that contains the instruction
+     */
+    public record Call(String caller, String owner, String name, String descriptor) {}
+
     public enum Kind {
         READ,
         WRITE,
@@ -106,6 +113,10 @@ public final class ClassFile {
         }
     }
 
+    public static ClassFile of(byte[] bytes) throws IOException {
+        return new ClassFile(bytes);
+    }
+
     public static String fileOf(String name) {
         return name.replace('.', '/') + ".class";
     }
@@ -133,6 +144,21 @@ public final class ClassFile {
                 .forEach(method -> Instructions.forEachMember(
                         method.code(), (constant, writes) -> addUse(constant, writes, uses)));
         return uses;
+    }
+
+    /** The invocations in all methods. Creating a lambda or a method reference is not one. */
+    public List<Call> calls() {
+        List<Call> calls = new ArrayList<>();
+        for (Method method : methods) {
+            String caller = method.name() + method.descriptor();
+            Instructions.forEachMember(method.code(), (constant, _) -> {
+                if (pool[constant] instanceof Link link && (link.tag() == METHOD || link.tag() == INTERFACE_METHOD)) {
+                    Member called = member(constant);
+                    calls.add(new Call(caller, called.owner().replace('/', '.'), called.name(), called.descriptor()));
+                }
+            });
+        }
+        return calls;
     }
 
     List<Method> methods() {

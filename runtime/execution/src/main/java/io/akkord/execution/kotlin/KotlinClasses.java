@@ -56,6 +56,17 @@ public final class KotlinClasses {
         return Modifier.isPrivate(modifiers) && Modifier.isStatic(modifiers) && method.contains("$") && isKotlin(owner);
     }
 
+    /** Whether the compiler has made the class for a function reference that has a function type. */
+    public static boolean isFunctionReference(Class<?> type) {
+        Class<?> parent = type.getSuperclass();
+        return parent != null && parent.getName().matches("kotlin\\.jvm\\.internal\\..*FunctionReference.*");
+    }
+
+    /** Returns the function that a method calls to bypass its privacy or to supply default arguments, or else the method. */
+    public static String functionBehind(String method) {
+        return method.indexOf('$') < 0 ? method : method.replaceAll("^access\\$|\\$default$", "");
+    }
+
     /** What to write in place of a class that cannot travel, if it is of a kind that Kotlin has. */
     public static Optional<String> advice(Class<?> type) {
         List<String> kinds = Stream.of(type.getInterfaces()).map(Class::getName).toList();

@@ -106,6 +106,11 @@ final class Fingerprints {
         return method.startsWith("lambda$") || method.contains("$anonfun$") || KotlinClasses.isLambda(method);
     }
 
+    /** The bytes of the class file; empty if the class has no fingerprint. */
+    static byte[] fileOf(Class<?> type) {
+        return KNOWN.get(type).file;
+    }
+
     /** Of the class file. */
     static long of(Class<?> type) {
         return KNOWN.get(type).ofFile;

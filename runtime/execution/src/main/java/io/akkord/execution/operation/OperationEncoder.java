@@ -136,6 +136,13 @@ public final class OperationEncoder implements ValueEncoder {
                         .orElse(spec.fingerprint())));
     }
 
+    @Override
+    public void requireNoStepCall(Operation operation, OperationSpec spec) {
+        if (spec.fingerprint() != Fingerprints.NONE) {
+            classOf(operation, spec.className()).ifPresent(owner -> DirectStepCalls.refuse(operation, spec, owner));
+        }
+    }
+
     /** A reference through an interface does not show the annotation of the implementation, so the task would not be an effect. */
     private void requireUndeclared(@Nullable SerializedLambda lambda, OperationSpec spec) {
         if (lambda == null || !ReceiverCheck.hasReceiver(lambda)) {

@@ -9,6 +9,7 @@ import io.akkord.api.internal.ExchangeProducers;
 import io.akkord.api.internal.FirstParts;
 import io.akkord.core.graph.OperationSpec;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 
@@ -26,6 +27,7 @@ final class OperationTable {
     private final List<Operation> capturing = new ArrayList<>();
 
     private final List<OperationSpec> rows = new ArrayList<>();
+    private final BitSet withoutStepCalls = new BitSet();
     private final ContentIndex contents = new ContentIndex();
     private final ContentHash hash = new ContentHash();
     private int gathering = ContentIndex.ABSENT;
@@ -48,7 +50,7 @@ final class OperationTable {
             return rowOf(task, task.choice().get());
         }
         return switch (task.kind()) {
-            case CALL -> rowOf(task, called);
+            case CALL -> rowOfCall(task);
             case FOLD -> rowOf(task, folded);
             case GROW -> task.inputs() instanceof FirstParts ? rowOfGrowingFromParts(task) : rowOf(task, growing);
             case METHOD, ANSWER -> intern(encoder.operation(task.operation().orElseThrow(), task.kind()));
@@ -68,6 +70,15 @@ final class OperationTable {
         return intern(task.operation()
                 .map(handler -> encoder.operation(handler, Task.Kind.GROW).withKind(kind))
                 .orElseGet(() -> OperationSpec.choosing(kind)));
+    }
+
+    private int rowOfCall(Task<?> task) {
+        int row = rowOf(task, called);
+        if (!task.options().impure() && !withoutStepCalls.get(row)) {
+            encoder.requireNoStepCall(task.operation().orElseThrow(), rows.get(row));
+            withoutStepCalls.set(row);
+        }
+        return row;
     }
 
     private int rowOfGrowingFromParts(Task<?> task) {

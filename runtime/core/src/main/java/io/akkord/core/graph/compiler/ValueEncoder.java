@@ -20,6 +20,13 @@ public interface ValueEncoder {
     OperationSpec operation(Operation operation, Task.Kind kind);
 
     /**
+     * Checks the operation of a pure task.
+     *
+     * @throws io.akkord.api.OperationRefusedException if its code calls a step directly
+     */
+    default void requireNoStepCall(Operation operation, OperationSpec spec) {}
+
+    /**
      * A value as bytes.
      *
      * @param path where the value stands, for the message; asked only if there is one

@@ -41,15 +41,43 @@ fun ignore(x: Int) {}
 
 @Step("discount") fun discount(cents: Long, percent: Int = 10) = cents * percent / 100
 
+@Step("refund") @JvmName("payBack") fun refund(item: String) = item
+
+@Step("look up") fun lookUp(id: Id) = id.number
+
+@JvmInline value class Name(val text: String)
+
+@Step("greet") fun greet(name: Name) = name.text
+
+@Step("audit") private fun audit(item: String) = item
+
+@Step("shout") fun String.shout() = uppercase()
+
+object Stock {
+    @Step("reserve") internal fun reserve(item: String) = item
+
+    fun audited() = Task.call(::audit, "tea")
+}
+
 /** The compiler puts an adapter in front of each of these functions, which must not hide their annotations. */
 fun recognizesSteps(akkord: Session) {
     val charged = Task.call(::charge, 5L, "tea")
-    for (step in listOf(charged, Task.call(::notify, "tea"), Task.run(::notify, "tea"))) {
+    val renamed = listOf(Task.call(::refund, "tea"), Task.call(Stock::reserve, "tea"))
+    for (step in listOf(charged, Task.call(::notify, "tea"), Task.run(::notify, "tea")) + renamed) {
         check(step.options().effect()) { "$step is no effect" }
         akkord.compute(step)
     }
     check(akkord.compute(charged) == "tea: 5")
     check(runCatching { Task.call(::discount, 5L) }.exceptionOrNull() is OperationRefusedException)
+    check(runCatching { Task.call("tea"::shout) }.exceptionOrNull() is OperationRefusedException)
+
+    val kept = ::refund
+    val adapted = listOf(Task.call(::lookUp, Id(1)), Task.call(::greet, Name("Ada")), Stock.audited(), Task.call(kept, "tea"))
+    for (hidden in adapted + Task.call { charge(5, "tea") }) {
+        val refusal = runCatching { akkord.compute(hidden) }.exceptionOrNull()
+        check(refusal is OperationRefusedException && "calls the step" in refusal.toString()) { "$hidden: $refusal" }
+        akkord.compute(hidden.effect())
+    }
 }
 
 fun computes(akkord: Session) {

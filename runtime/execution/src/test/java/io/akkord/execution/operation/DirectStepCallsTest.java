@@ -1,0 +1,105 @@
+package io.akkord.execution.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.Operation1;
+import io.akkord.api.OperationRefusedException;
+import io.akkord.api.Session;
+import io.akkord.api.Step;
+import io.akkord.api.Task;
+import io.akkord.execution.inline.InlineSession;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class DirectStepCallsTest {
+
+    interface Bank {
+        @Step("direct-transfer")
+        String transfer(String item);
+    }
+
+    record Branch() implements Bank {
+        @Override
+        public String transfer(String item) {
+            return "charged " + item;
+        }
+    }
+
+    record Charging() implements Operation1<String, String> {
+        @Override
+        public String apply(String item) {
+            return charge(item);
+        }
+    }
+
+    private final Session session = new InlineSession(DirectStepCallsTest.class.getClassLoader());
+
+    @AfterEach
+    void close() {
+        session.close();
+    }
+
+    @Step("direct-charge")
+    static String charge(String item) {
+        return "charged " + item;
+    }
+
+    static String charge(int cents) {
+        return cents + " cents";
+    }
+
+    @Step("direct-charge-all")
+    static String chargeAll(String... items) {
+        return "charged " + String.join(" and ", items);
+    }
+
+    static String chargeInPassing(String item) {
+        return charge(item);
+    }
+
+    static Stream<Named<Task<String>>> tasksThatCallAStep() {
+        return Stream.of(
+                Named.of("a lambda", Task.call(() -> charge("tea"))),
+                Named.of("a lambda in map", Task.literal(" tea").map(item -> charge(item.strip()))),
+                Named.of("a reference that javac adapts", Task.call(DirectStepCallsTest::chargeAll, "tea")),
+                Named.of("an ordinary method", Task.call(DirectStepCallsTest::chargeInPassing, "tea")),
+                Named.of("a record", Task.call(new Charging(), "tea")),
+                Named.of("an inherited annotation", Task.call(() -> new Branch().transfer("tea"))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("tasksThatCallAStep")
+    void aTaskThatCallsAStepDirectlyRunsOnlyAsAnEffect(Task<String> task) {
+        assertThatThrownBy(() -> session.compute(task))
+                .isInstanceOf(OperationRefusedException.class)
+                .hasMessageContainingAll("calls the step \"direct-", "effect()");
+        assertThat(session.compute(task.effect())).isEqualTo("charged tea");
+    }
+
+    @Test
+    void anEffectDoesNotExcuseAPureTaskWithTheSameFunction() {
+        Task<String> pure = Task.call(() -> charge("tea"));
+
+        assertThatThrownBy(() -> session.compute(Task.reduce(List.of(pure.effect(), pure), 2, String::concat)))
+                .isInstanceOf(OperationRefusedException.class);
+    }
+
+    @Test
+    void aPureTaskMayCallAnOverloadOfAStep() {
+        assertThat(session.compute(Task.call(() -> charge(5)))).isEqualTo("5 cents");
+    }
+
+    @Test
+    void aPureTaskMaySubmitAStep() {
+        Operation1<String, String> submitting = item -> Session.current()
+                .compute(Task.call((String it) -> charge(it), item).effect());
+
+        assertThat(session.compute(Task.call(submitting, "tea"))).isEqualTo("charged tea");
+    }
+}
