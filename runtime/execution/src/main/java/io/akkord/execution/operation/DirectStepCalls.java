@@ -60,8 +60,9 @@ final class DirectStepCalls {
                         .or(() -> stepInCapturedReferences(lambda));
         if (step.isPresent()) {
             throw new OperationRefusedException("operation " + spec.displayName() + " calls the " + step.get()
-                    + " directly, but its task is not an effect and could be merged or run again. Give the task a method"
-                    + " reference to the step and exactly its parameters, or mark the task with effect()");
+                    + " directly, but its task is not an effect and could be merged or run again. Give the step a task of"
+                    + " its own, with a method reference and exactly its parameters, or call it in a task that is marked"
+                    + " with effect()");
         }
     }
 

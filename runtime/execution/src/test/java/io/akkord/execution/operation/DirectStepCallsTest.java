@@ -82,6 +82,30 @@ class DirectStepCallsTest {
         assertThat(session.compute(task.effect())).isEqualTo("charged tea");
     }
 
+    static Stream<Named<Task<String>>> combinatorsThatCallAStep() {
+        Task<String> tea = Task.call(String::strip, " tea");
+        return Stream.of(
+                Named.of("flatMap", tea.flatMap(item -> Task.literal(charge(item)))),
+                Named.of("recover", tea.recover(Exception.class, _ -> Task.literal(charge("fee")))),
+                Named.of("onCancel", tea.onCancel(() -> Task.literal(charge("fee")))),
+                Named.of("reduce", Task.reduce(List.of(tea, tea), 2, (one, other) -> charge(one + other))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("combinatorsThatCallAStep")
+    void theFunctionOfACombinatorMayNotCallAStepDirectly(Task<String> task) {
+        assertThatThrownBy(() -> session.compute(task))
+                .isInstanceOf(OperationRefusedException.class)
+                .hasMessageContaining("calls the step \"direct-charge\"");
+    }
+
+    @Test
+    void aCombinatorMayReturnTheTaskOfAStep() {
+        Task<String> task = Task.literal("tea").flatMap(item -> Task.call(Bank::transfer, new Branch(), item));
+
+        assertThat(session.compute(task)).isEqualTo("charged tea");
+    }
+
     @Test
     void anEffectDoesNotExcuseAPureTaskWithTheSameFunction() {
         Task<String> pure = Task.call(() -> charge("tea"));

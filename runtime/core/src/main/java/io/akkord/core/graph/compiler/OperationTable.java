@@ -46,11 +46,22 @@ final class OperationTable {
 
     /** Row of the task's operation. */
     int rowOf(Task<?> task) {
+        int row = uncheckedRowOf(task);
+        // An answer only names the method that an impure task has run.
+        boolean runsPureCode = !task.options().impure() && task.kind() != Task.Kind.ANSWER;
+        if (runsPureCode && task.operation().isPresent() && !withoutStepCalls.get(row)) {
+            encoder.requireNoStepCall(task.operation().get(), rows.get(row));
+            withoutStepCalls.set(row);
+        }
+        return row;
+    }
+
+    private int uncheckedRowOf(Task<?> task) {
         if (task.choice().isPresent()) {
             return rowOf(task, task.choice().get());
         }
         return switch (task.kind()) {
-            case CALL -> rowOfCall(task);
+            case CALL -> rowOf(task, called);
             case FOLD -> rowOf(task, folded);
             case GROW -> task.inputs() instanceof FirstParts ? rowOfGrowingFromParts(task) : rowOf(task, growing);
             case METHOD, ANSWER -> intern(encoder.operation(task.operation().orElseThrow(), task.kind()));
@@ -70,15 +81,6 @@ final class OperationTable {
         return intern(task.operation()
                 .map(handler -> encoder.operation(handler, Task.Kind.GROW).withKind(kind))
                 .orElseGet(() -> OperationSpec.choosing(kind)));
-    }
-
-    private int rowOfCall(Task<?> task) {
-        int row = rowOf(task, called);
-        if (!task.options().impure() && !withoutStepCalls.get(row)) {
-            encoder.requireNoStepCall(task.operation().orElseThrow(), rows.get(row));
-            withoutStepCalls.set(row);
-        }
-        return row;
     }
 
     private int rowOfGrowingFromParts(Task<?> task) {
