@@ -25,10 +25,7 @@ class ConcurrentStepsTest extends OnOneSlot {
 
     @Step("meet")
     static int meet(int number) throws InterruptedException {
-        BLOCKED.release();
-        meeting.countDown();
-        meeting.await();
-        return number;
+        return meetInSlot(number);
     }
 
     @Workflow("meet-all")
@@ -41,7 +38,10 @@ class ConcurrentStepsTest extends OnOneSlot {
     }
 
     static int meetInSlot(int number) throws InterruptedException {
-        return meet(number);
+        BLOCKED.release();
+        meeting.countDown();
+        meeting.await();
+        return number;
     }
 
     @Test
