@@ -52,6 +52,12 @@ final class DirectStepCalls {
 
     /** @param owner the class that holds the code of the operation */
     static void refuse(Operation operation, OperationSpec spec, Class<?> owner) {
+        Optional<Declaration> itself = Declaration.of(operation).filter(declared -> !declared.isWorkflow());
+        if (itself.isPresent()) {
+            throw new OperationRefusedException(
+                    "the " + itself.get() + " is the function of a combinator such as reduce"
+                            + " or flatMap, which is not an effect; give the step a task of its own with Task.call or map");
+        }
         SerializedLambda lambda = LambdaSource.of(operation).describe(operation);
         Optional<Declaration> step = lambda == null
                 ? KNOWN.get(owner).stepIn("apply")

@@ -99,6 +99,20 @@ class DirectStepCallsTest {
                 .hasMessageContaining("calls the step \"direct-charge\"");
     }
 
+    @Step("direct-join")
+    static String join(String one, String other) {
+        return one + other;
+    }
+
+    @Test
+    void aStepMayNotBeTheFunctionOfACombinator() {
+        Task<String> task = Task.reduce(List.of(Task.literal("a"), Task.literal("b")), 2, DirectStepCallsTest::join);
+
+        assertThatThrownBy(() -> session.compute(task))
+                .isInstanceOf(OperationRefusedException.class)
+                .hasMessageContainingAll("direct-join", "a task of its own");
+    }
+
     @Test
     void aCombinatorMayReturnTheTaskOfAStep() {
         Task<String> task = Task.literal("tea").flatMap(item -> Task.call(Bank::transfer, new Branch(), item));
