@@ -10,10 +10,16 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.RetryPolicy;
+import io.akkord.api.Saga;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.WaitTimeoutException;
+import io.akkord.api.internal.reference.ClassBytes;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -58,6 +64,48 @@ class SubmittingTasksTest extends OnOneSlot {
             Session.current().submit(Task.call(SubmittingTasksTest::chain, left - 1));
         }
         return RUNS.incrementAndGet();
+    }
+
+    /** Has a class file in a jar that cannot be opened. */
+    private static final class Unreadable extends ClassLoader {
+        @Override
+        protected URL findResource(String name) {
+            try {
+                return URI.create("jar:" + Path.of("pom.xml").toUri() + "!/" + name)
+                        .toURL();
+            } catch (MalformedURLException e) {
+                throw new AssertionError(e);
+            }
+        }
+    }
+
+    public static String meetsAnUnreadableClassTwice() {
+        int attempt = TRIES.incrementAndGet();
+        try {
+            return Saga.run(saga -> {
+                if (attempt == 2) {
+                    ClassBytes.of(new Unreadable(), "Shop");
+                }
+                saga.step(RUN.effect(), RUN.effect());
+                if (attempt == 1) {
+                    ClassBytes.of(new Unreadable(), "Shop");
+                }
+                return "shipped";
+            });
+        } catch (Exception _) {
+            return "refunded";
+        }
+    }
+
+    @Test
+    void aWorkflowWaitsAndUndoesNothingWhileAClassFileCannotBeRead() {
+        TRIES.set(0);
+        Task<String> order =
+                Task.call(SubmittingTasksTest::meetsAnUnreadableClassTwice).impure();
+
+        assertThat(node.akkord().compute(order)).isEqualTo("shipped");
+        assertThat(TRIES).hasValue(3);
+        assertThat(RUNS).hasValue(1);
     }
 
     @Test

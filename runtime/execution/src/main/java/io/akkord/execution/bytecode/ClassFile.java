@@ -1,9 +1,9 @@
 package io.akkord.execution.bytecode;
 
+import io.akkord.api.internal.reference.ClassBytes;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +26,19 @@ public final class ClassFile {
      *
      * @param caller the name and descriptor of the method that contains the instruction
      */
-    public record Call(String caller, String owner, String name, String descriptor) {}
+    public record Call(String caller, String owner, String name, String descriptor) {
+
+        /** Whether the compiler has replaced the call with the body of the function, whose descriptor is then not known. */
+        public boolean isInlined() {
+            return descriptor.isEmpty();
+        }
+
+        /** @param method a name and descriptor, or only a name, to which Kotlin may have appended a hash */
+        public boolean isIn(String method) {
+            return caller.startsWith(method)
+                    && (caller.length() == method.length() || "(-".indexOf(caller.charAt(method.length())) >= 0);
+        }
+    }
 
     public enum Kind {
         READ,
@@ -54,6 +66,8 @@ public final class ClassFile {
 
     /** An entry of the constant pool that refers to others. */
     private record Link(int tag, int first, int second) {}
+
+    public static final String SHELL_PREFIX = "REPL.$JShell$";
 
     private static final Pattern IN_DESCRIPTOR = Pattern.compile("L([^;<()\\[:]+)[;<]");
 
@@ -104,13 +118,9 @@ public final class ClassFile {
     }
 
     public static ClassFile of(ClassLoader loader, String name) throws IOException {
-        try (InputStream in = loader.getResourceAsStream(fileOf(name))) {
-            if (in == null) {
-                throw new IOException(
-                        "Java does not provide the class file of " + name + "; compile the program with javac");
-            }
-            return new ClassFile(in.readAllBytes());
-        }
+        return new ClassFile(ClassBytes.of(loader, name)
+                .orElseThrow(() -> new IOException(
+                        "Java does not provide the class file of " + name + "; compile the program with javac")));
     }
 
     public static ClassFile of(byte[] bytes) throws IOException {
@@ -119,6 +129,11 @@ public final class ClassFile {
 
     public static String fileOf(String name) {
         return name.replace('.', '/') + ".class";
+    }
+
+    /** Whether jshell has compiled the class with this name from a snippet. */
+    public static boolean isOfShell(String name) {
+        return name.startsWith(SHELL_PREFIX);
     }
 
     public byte[] bytes() {
@@ -146,19 +161,29 @@ public final class ClassFile {
         return uses;
     }
 
-    /** The invocations in all methods. Creating a lambda or a method reference is not one. */
+    /** The invocations in all methods. A lambda or a method reference counts as one unless it is serializable, as operations are. */
     public List<Call> calls() {
         List<Call> calls = new ArrayList<>();
         for (Method method : methods) {
             String caller = method.name() + method.descriptor();
-            Instructions.forEachMember(method.code(), (constant, _) -> {
-                if (pool[constant] instanceof Link link && (link.tag() == METHOD || link.tag() == INTERFACE_METHOD)) {
-                    Member called = member(constant);
-                    calls.add(new Call(caller, called.owner().replace('/', '.'), called.name(), called.descriptor()));
-                }
-            });
+            Instructions.forEachMember(
+                    method.code(),
+                    (constant, _) -> invoked(constant)
+                            .ifPresent(called -> calls.add(new Call(
+                                    caller, called.owner().replace('/', '.'), called.name(), called.descriptor()))));
         }
         return calls;
+    }
+
+    private Optional<Member> invoked(int constant) {
+        Link link = (Link) pool[constant];
+        if (link.tag() == CALL_SITE) {
+            CallSite site = callSite(constant);
+            return site.bootstrap().is("java/lang/invoke/LambdaMetafactory", "metafactory")
+                    ? Optional.of(member(((Link) pool[site.arguments()[1]]).second()))
+                    : Optional.empty();
+        }
+        return link.tag() == FIELD ? Optional.empty() : Optional.of(member(constant));
     }
 
     List<Method> methods() {

@@ -24,6 +24,7 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.api.internal.TaskSearch;
 import io.akkord.api.internal.WorkflowSession;
+import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.api.internal.view.SessionView;
 import io.akkord.core.message.Deviation;
 import io.akkord.execution.code.GraphCode;
@@ -321,7 +322,7 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
 
     @Override
     public boolean waitsForCodeAfter(Throwable thrown) {
-        return own.isDeclared() && thrown instanceof LinkageError;
+        return thrown instanceof UnreadableClassError || (own.isDeclared() && thrown instanceof LinkageError);
     }
 
     @Override

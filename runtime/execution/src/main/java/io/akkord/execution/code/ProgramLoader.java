@@ -1,5 +1,6 @@
 package io.akkord.execution.code;
 
+import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.convert.Serializers;
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.net.URLConnection;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -113,9 +113,7 @@ final class ProgramLoader extends URLClassLoader {
             return null;
         }
         try {
-            URLConnection connection = resource.openConnection();
-            connection.setUseCaches(false);
-            return connection.getInputStream();
+            return ClassBytes.openUncached(resource);
         } catch (IOException unreadable) {
             return null;
         }

@@ -26,7 +26,7 @@ public final class ShellCode {
 
     /** Whether a class was written in a shell. */
     public static boolean has(String className) {
-        return className.startsWith(ShellReach.PREFIX);
+        return ClassFile.isOfShell(className);
     }
 
     public void add(OperationSpec operation) {

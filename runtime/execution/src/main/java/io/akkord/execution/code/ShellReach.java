@@ -28,9 +28,7 @@ import java.util.stream.Stream;
  */
 final class ShellReach {
 
-    static final String PREFIX = "REPL.$JShell$";
-
-    private static final Pattern WRAPPER = Pattern.compile(Pattern.quote(PREFIX) + "\\d+[A-Z]*");
+    private static final Pattern WRAPPER = Pattern.compile(Pattern.quote(ClassFile.SHELL_PREFIX) + "\\d+[A-Z]*");
 
     private static final Pattern DECLARED = Pattern.compile(WRAPPER.pattern() + "\\$\\p{javaJavaIdentifierPart}+");
 
@@ -55,7 +53,7 @@ final class ShellReach {
     }
 
     void follow(ClassFile.Use use) throws IOException {
-        if (!use.owner().startsWith(PREFIX) || !followed.add(use)) {
+        if (!ClassFile.isOfShell(use.owner()) || !followed.add(use)) {
             return;
         }
         ClassFile owner = add(use.owner());

@@ -1,5 +1,6 @@
 package io.akkord.execution.kotlin;
 
+import io.akkord.api.internal.reference.KotlinAdapters;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -64,7 +65,7 @@ public final class KotlinClasses {
 
     /** Returns the function that a method calls to bypass its privacy or to supply default arguments, or else the method. */
     public static String functionBehind(String method) {
-        return method.indexOf('$') < 0 ? method : method.replaceAll("^access\\$|\\$default$", "");
+        return method.indexOf('$') < 0 ? method : KotlinAdapters.withoutDefaults(method.replaceFirst("^access\\$", ""));
     }
 
     /** What to write in place of a class that cannot travel, if it is of a kind that Kotlin has. */
@@ -90,7 +91,7 @@ public final class KotlinClasses {
         return Stream.of(type.getDeclaredFields()).anyMatch(field -> !Modifier.isStatic(field.getModifiers()));
     }
 
-    private static boolean isKotlin(Class<?> type) {
+    static boolean isKotlin(Class<?> type) {
         return Stream.of(type.getDeclaredAnnotations())
                 .anyMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"));
     }

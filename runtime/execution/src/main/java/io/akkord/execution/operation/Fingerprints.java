@@ -1,18 +1,17 @@
 package io.akkord.execution.operation;
 
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.core.graph.CapturedValues;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.packed.Sha256;
-import io.akkord.execution.bytecode.ClassFile;
 import io.akkord.execution.bytecode.Descriptors;
 import io.akkord.execution.bytecode.MethodHashes;
 import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -94,21 +93,12 @@ final class Fingerprints {
 
     /** The file of a class that the given one sees; empty if there is none. */
     private static byte[] read(Class<?> type, String name) {
-        try (InputStream file = type.getResourceAsStream("/" + ClassFile.fileOf(name))) {
-            return file == null ? new byte[0] : file.readAllBytes();
-        } catch (IOException e) {
-            return new byte[0];
-        }
+        return ClassBytes.of(type.getClassLoader(), name).orElse(new byte[0]);
     }
 
     /** Whether the compiler has made the name of a method. */
     static boolean isLambda(String method) {
         return method.startsWith("lambda$") || method.contains("$anonfun$") || KotlinClasses.isLambda(method);
-    }
-
-    /** The bytes of the class file; empty if the class has no fingerprint. */
-    static byte[] fileOf(Class<?> type) {
-        return KNOWN.get(type).file;
     }
 
     /** Of the class file. */

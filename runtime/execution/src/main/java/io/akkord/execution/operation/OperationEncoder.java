@@ -11,6 +11,7 @@ import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.execution.bytecode.ClassFile;
 import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.ValueCodec;
@@ -138,8 +139,8 @@ public final class OperationEncoder implements ValueEncoder {
 
     @Override
     public void requireNoStepCall(Operation operation, OperationSpec spec) {
-        if (spec.fingerprint() != Fingerprints.NONE) {
-            classOf(operation, spec.className()).ifPresent(owner -> DirectStepCalls.refuse(operation, spec, owner));
+        if (spec.fingerprint() != Fingerprints.NONE || ClassFile.isOfShell(spec.className())) {
+            classOf(operation, spec.className()).ifPresent(owner -> StepCalls.refuse(operation, spec, owner));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.akkord.execution.operation;
 
 import io.akkord.api.internal.Declaration;
+import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.LambdaCandidate;
@@ -208,7 +209,7 @@ public final class OperationResolver {
         }
         try {
             return Fingerprints.candidates(methods.classOf(spec), spec);
-        } catch (NotAllowedException | OperationMissingException gone) {
+        } catch (NotAllowedException | OperationMissingException | UnreadableClassError gone) {
             return List.of();
         }
     }

@@ -1,8 +1,10 @@
 package io.akkord.execution.task;
 
+import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.code.GraphCode;
+import io.akkord.execution.operation.OperationMissingException;
 import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.operation.ResolvedOperation;
 import io.akkord.execution.value.ValueCodec;
@@ -10,6 +12,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +35,10 @@ public final class TaskBodies {
     private final GraphCode code;
     private final ValueCodec codec;
     private final IntFunction<Optional<byte[]>> stored;
+
+    /** The operations whose class files could not be read when they were defined. */
+    private final Set<OperationSpec> uncompared = ConcurrentHashMap.newKeySet();
+
     private volatile @Nullable Row[] rows = new Row[0];
     private volatile int version = ClusterVersion.OLDEST;
 
@@ -76,7 +84,7 @@ public final class TaskBodies {
         for (int i = 0; i < present.length; i++) {
             OperationSpec spec = specs.get(i);
             Row before = grown[first + i];
-            present[i] = code.presentFingerprint(spec);
+            present[i] = presentFingerprint(spec);
             if (before == null
                     || before.spec.fingerprint() != spec.fingerprint()
                     || Arrays.stream(spec.steps()).anyMatch(fresh::get)) {
@@ -88,6 +96,28 @@ public final class TaskBodies {
         return present;
     }
 
+    private long presentFingerprint(OperationSpec spec) {
+        try {
+            return code.presentFingerprint(spec);
+        } catch (UnreadableClassError _) {
+            uncompared.add(spec);
+            return 0;
+        }
+    }
+
+    /** The supervisor does not keep an operation from this worker unless it has learned that the code differs. */
+    private ResolvedOperation resolve(OperationSpec spec) {
+        if (!uncompared.isEmpty() && uncompared.contains(spec)) {
+            long present = code.presentFingerprint(spec);
+            if (present != 0 && present != spec.fingerprint()) {
+                throw new OperationMissingException(
+                        "the code of operation " + spec.displayName()
+                                + " has changed since its graph was submitted; restart this worker to be able to accept the change");
+            }
+        }
+        return code.resolve(spec);
+    }
+
     /** The operation of a row; an IllegalArgumentException if the row is not defined. */
     public OperationSpec spec(int row) {
         return row(row).spec;
@@ -97,7 +127,7 @@ public final class TaskBodies {
      * The body of a row.
      *
      * @throws io.akkord.execution.allow.NotAllowedException if the allow-list does not name the operation
-     * @throws io.akkord.execution.operation.OperationMissingException if its code is not on this node
+     * @throws OperationMissingException if its code is not on this node
      * @throws io.akkord.execution.value.type.UndecodableException if a captured argument cannot be decoded
      */
     public TaskBody body(int row) {
@@ -131,9 +161,9 @@ public final class TaskBodies {
 
     private TaskBody make(OperationSpec spec) {
         return switch (spec.kind()) {
-            case CALL -> new Bodies.Call(code.resolve(spec), codec);
-            case FOLD -> new Bodies.Fold(requireTwo(code.resolve(spec)), codec);
-            case METHOD -> new MethodBody(() -> new Bodies.Call(code.resolve(spec), codec), codec);
+            case CALL -> new Bodies.Call(resolve(spec), codec);
+            case FOLD -> new Bodies.Fold(requireTwo(resolve(spec)), codec);
+            case METHOD -> new MethodBody(() -> new Bodies.Call(resolve(spec), codec), codec);
             case ANSWER -> new AnswerBody(codec);
             case GATHER, EXCHANGE -> new Bodies.Gather(codec);
             case CONSTANT, PART, SETTLE -> new Bodies.Constant(codec);
@@ -148,7 +178,7 @@ public final class TaskBodies {
     }
 
     private GrowingBody growing(OperationSpec spec) {
-        return new GrowingBody(new Bodies.Call(code.resolve(spec), codec), codec, () -> version);
+        return new GrowingBody(new Bodies.Call(resolve(spec), codec), codec, () -> version);
     }
 
     private FusedStep[] steps(OperationSpec fused) {
@@ -158,8 +188,8 @@ public final class TaskBodies {
     private FusedStep step(int row) {
         OperationSpec spec = row(row).spec;
         return switch (spec.kind()) {
-            case CALL -> new FusedStep(spec.kind(), code.resolve(spec), codec);
-            case FOLD -> new FusedStep(spec.kind(), requireTwo(code.resolve(spec)), codec);
+            case CALL -> new FusedStep(spec.kind(), resolve(spec), codec);
+            case FOLD -> new FusedStep(spec.kind(), requireTwo(resolve(spec)), codec);
             default -> new FusedStep(spec.kind(), null, codec);
         };
     }

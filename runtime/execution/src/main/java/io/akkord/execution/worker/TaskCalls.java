@@ -4,6 +4,7 @@ import io.akkord.api.EffectToken;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.internal.RescheduleException;
 import io.akkord.api.internal.memory.OutOfMemory;
+import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.CallFailure;
@@ -148,7 +149,9 @@ final class TaskCalls {
         } catch (Throwable thrown) {
             if (failsForGood(task, thrown)
                     && !task.options().effect()
-                    && !(thrown instanceof InterruptedException || thrown instanceof RescheduleException)
+                    && !(thrown instanceof InterruptedException
+                            || thrown instanceof RescheduleException
+                            || thrown instanceof UnreadableClassError)
                     && (task.isImpure() || !OutOfMemory.isCauseOf(thrown))
                     && !UndecodableException.dependsOnCode(thrown)) {
                 session.requireMayThrow(thrown);

@@ -2,6 +2,7 @@ package io.akkord.execution.worker;
 
 import io.akkord.api.internal.RescheduleException;
 import io.akkord.api.internal.memory.OutOfMemory;
+import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.message.DurationText;
 import io.akkord.core.message.Failure;
@@ -78,7 +79,8 @@ public final class TaskEnds {
     }
 
     private void countFailure(TaskCarrier run, @Nullable Throwable error) {
-        if (error instanceof MissingProgramException && run.execution().endedWithoutBody()) {
+        if (error instanceof UnreadableClassError
+                || (error instanceof MissingProgramException && run.execution().endedWithoutBody())) {
             core.failed(run.row(), Failures.of(error).with(Failure.Note.MISSING_PROGRAM, ""), false);
             missingCode.add(run.row().graphId());
         } else if (error instanceof LinkageError && isWorkflow(run.row())) {

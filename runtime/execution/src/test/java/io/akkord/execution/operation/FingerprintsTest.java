@@ -5,16 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Operation;
 import io.akkord.api.Task;
+import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.value.ValueCodec;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.URLConnection;
+import java.net.URLStreamHandler;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,7 +71,34 @@ class FingerprintsTest {
     @TempDir
     Path directory;
 
-    private record Build(ClassLoader loader, ValueCodec codec, OperationResolver resolver) {
+    /** While it fails, it loads classes but cannot open their files as resources, and reports that as the JDK does. */
+    private static final class FailingLoader extends URLClassLoader {
+        boolean fails;
+
+        FailingLoader(Path classes) throws IOException {
+            super(new URL[] {classes.toUri().toURL()}, FingerprintsTest.class.getClassLoader());
+        }
+
+        @Override
+        public URL findResource(String name) {
+            URL found = super.findResource(name);
+            try {
+                return found == null || !fails
+                        ? found
+                        : URL.of(URI.create("failing:" + name), new URLStreamHandler() {
+                            @Override
+                            protected URLConnection openConnection(URL location) throws IOException {
+
+                                throw new FileNotFoundException(name + " (Too many open files)");
+                            }
+                        });
+            } catch (MalformedURLException e) {
+                throw new AssertionError(e);
+            }
+        }
+    }
+
+    private record Build(FailingLoader loader, ValueCodec codec, OperationResolver resolver) {
 
         OperationSpec spec(String operation, int version) throws ReflectiveOperationException {
             Operation function =
@@ -89,8 +123,7 @@ class FingerprintsTest {
         assertThat(ToolProvider.getSystemJavaCompiler()
                         .run(null, null, null, "-proc:none", "-cp", api, source.toString()))
                 .isZero();
-        ClassLoader loader = new URLClassLoader(
-                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
+        FailingLoader loader = new FailingLoader(classes);
         ValueCodec codec = new ValueCodec(AllowList.everything(), loader);
         return new Build(loader, codec, new OperationResolver(AllowList.everything(), loader, codec));
     }
@@ -183,6 +216,46 @@ class FingerprintsTest {
         OperationSpec accepted = stored.withFingerprint(candidates.get(1).fingerprint());
         assertThat(after.resolver().verify(accepted)).isEmpty();
         assertThat(after.resolver().resolve(accepted).invoke(new Object[] {10})).isEqualTo(26);
+    }
+
+    @Test
+    void anOperationWhoseClassFileCannotBeReadIsNotSubmittedWithoutAFingerprint() throws Throwable {
+        Build build = build(Map.of());
+        build.loader().fails = true;
+
+        assertThatThrownBy(() -> build.spec("reference"))
+                .isInstanceOf(UnreadableClassError.class)
+                .hasMessageContainingAll("Shop.class", "Too many open files");
+
+        build.loader().fails = false;
+        assertThat(build.spec("reference").fingerprint())
+                .isEqualTo(build(Map.of()).spec("reference").fingerprint());
+    }
+
+    /** Returns the bodies of a worker that could not read its class files when it was told of the original operation. */
+    private TaskBodies definedDuringAFailure(Build worker) throws Throwable {
+        TaskBodies bodies = new TaskBodies(worker.resolver(), worker.codec());
+        worker.loader().fails = true;
+
+        assertThat(bodies.define(0, List.of(build(Map.of()).spec("reference")))).containsExactly(0);
+        assertThatThrownBy(() -> bodies.body(0)).isInstanceOf(UnreadableClassError.class);
+
+        worker.loader().fails = false;
+        return bodies;
+    }
+
+    @Test
+    void aWorkerRunsAnOperationOnceItsClassFileCanBeRead() throws Throwable {
+        assertThat(definedDuringAFailure(build(Map.of())).body(0)).isNotNull();
+    }
+
+    @Test
+    void aWorkerDoesNotRunChangedCodeThatItCouldNotCompareAtFirst() throws Throwable {
+        TaskBodies bodies = definedDuringAFailure(build(Map.of(4, "2")));
+
+        assertThatThrownBy(() -> bodies.body(0))
+                .isInstanceOf(OperationMissingException.class)
+                .hasMessageContaining("has changed");
     }
 
     private Build transfer(String body) throws IOException {

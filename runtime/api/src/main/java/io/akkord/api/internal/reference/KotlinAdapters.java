@@ -3,9 +3,6 @@ package io.akkord.api.internal.reference;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Step;
 import io.akkord.api.Workflow;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
@@ -19,8 +16,6 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
-import java.net.URL;
-import java.net.URLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,28 +78,13 @@ public final class KotlinAdapters {
                 .noneMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"))) {
             return Optional.empty();
         }
-        // getResourceAsStream would report an I/O error as a missing file.
-        URL location = host.getResource("/" + lambda.getImplClass() + ".class");
-        if (location == null) {
-            return Optional.empty();
-        }
-        try (InputStream file = uncached(location).getInputStream()) {
-            return ClassFile.of().parse(file.readAllBytes()).methods().stream()
-                    .filter(method -> method.methodName().equalsString(lambda.getImplMethodName())
-                            && method.methodType().equalsString(lambda.getImplMethodSignature()))
-                    .findFirst()
-                    .flatMap(adapter -> replacement(adapter, host, lambda.getCapturedArgCount()))
-                    .map(KotlinAdapters::target);
-        } catch (IOException e) {
-            throw new UncheckedIOException("the class file of " + lambda.getImplClass() + " cannot be read", e);
-        }
-    }
-
-    /** A cached connection would keep the jar of a program open after the program has ended. */
-    private static URLConnection uncached(URL location) throws IOException {
-        URLConnection connection = location.openConnection();
-        connection.setUseCaches(false);
-        return connection;
+        return ClassBytes.of(host.getClassLoader(), lambda.getImplClass()).stream()
+                .flatMap(file -> ClassFile.of().parse(file).methods().stream())
+                .filter(method -> method.methodName().equalsString(lambda.getImplMethodName())
+                        && method.methodType().equalsString(lambda.getImplMethodSignature()))
+                .findFirst()
+                .flatMap(adapter -> replacement(adapter, host, lambda.getCapturedArgCount()))
+                .map(KotlinAdapters::target);
     }
 
     /** @throws OperationRefusedException if the adapter must be kept although it hides a step or a workflow */
@@ -126,7 +106,12 @@ public final class KotlinAdapters {
     }
 
     private static String functionOf(InvokeInstruction call) {
-        return call.name().stringValue().replaceFirst("\\$default$", "");
+        return withoutDefaults(call.name().stringValue());
+    }
+
+    /** Returns the function to which a generated method supplies default arguments, or else the method itself. */
+    public static String withoutDefaults(String method) {
+        return method.replaceFirst("\\$default$", "");
     }
 
     private static boolean isNamedAfter(MethodModel adapter, InvokeInstruction call) {

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /**
  * Lets a task wait instead of fail if its worker cannot decode one of its values, or has lost its operation in a deploy. That worker gets
  * no further task of the operation; every other one is tried, also one that starts later. This is not recorded: the next life of the
- * supervisor finds it out by another attempt. The same holds for sent code that is missing, until the worker says that it is back.
+ * supervisor finds it out by another attempt. The same holds for code that cannot be read or fetched, until the worker says that it is back.
  */
 final class UnusableCode {
     private static final int MOST_REASON_CHARS = 1_000;
@@ -52,8 +52,7 @@ final class UnusableCode {
         }
         String cause = session.info.node() + ": " + UnicodeText.abbreviate(failure.message(), MOST_REASON_CHARS, "…");
         String reason = lacksProgram
-                ? "the code that was sent with it cannot be loaded on " + cause
-                        + ". The graph resumes when the code is available again"
+                ? "its code cannot be loaded on " + cause + ". The graph resumes when the code is available again"
                 : "task " + state.graph().key(report.task())
                         + (isUndecodable
                                 ? " has a value that cannot be decoded on "

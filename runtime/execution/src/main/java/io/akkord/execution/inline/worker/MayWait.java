@@ -13,6 +13,7 @@ import io.akkord.api.SharedEvent;
 import io.akkord.api.SharedQueue;
 import io.akkord.api.SharedVariable;
 import io.akkord.api.TaskFuture;
+import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.bytecode.ClassFile;
 import io.akkord.execution.naming.StableNames;
@@ -126,7 +127,7 @@ public final class MayWait {
         }
         try {
             return List.of(ClassFile.of(type.getClassLoader(), type.getName()));
-        } catch (IOException unreadable) {
+        } catch (IOException | UnreadableClassError unreadable) {
             return List.of();
         }
     }

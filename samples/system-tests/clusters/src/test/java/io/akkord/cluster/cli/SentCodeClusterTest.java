@@ -168,6 +168,15 @@ class SentCodeClusterTest {
             assertThat(eval(shell, "akkord.compute(Task.call(() -> akkord.hashCode()))"))
                     .contains("variable akkord", "cannot be encoded");
 
+            eval(
+                    shell,
+                    "@Step(\"shell-charge\") int charge(int x) { return x; }",
+                    "int pay(int x) { return charge(x); }",
+                    "var paying = Task.call(() -> pay(4));");
+            assertThat(eval(shell, "akkord.compute(paying)")).contains("calls the step \"shell-charge\"");
+            assertThat(eval(shell, "int pay(int x) { return x; }", "akkord.compute(paying)"))
+                    .isEqualTo("4");
+
             assertThat(eval(shell, "var open = akkord.open();", "Results.await(open.submit(task).result())"))
                     .isEqualTo("7m");
             assertThat(eval(shell, "rate = 6", "open.submit(task.map(Length::n))"))

@@ -432,7 +432,9 @@ public class StreamCommandsTest {
         offer("saved", 10, 30);
         node = nodeIn(home, "coordinator", "worker");
         node.akkord().signal(new GraphId("order"), "paid", 8L);
-        await(() -> command("status", "order", "--json").out(), "code that was sent with it .*\\.code/\\w+ is missing");
+        await(
+                () -> command("status", "order", "--json").out(),
+                "its code cannot be loaded on .*\\.code/\\w+ is missing");
         Files.move(backup.resolve("checkpoints/.code"), home.resolve("checkpoints/.code"));
         assertThat(node.akkord().attach("order", Long.class).await()).isEqualTo(100_008);
         awaitSum("saved", 435);

@@ -53,6 +53,8 @@ fun ignore(x: Int) {}
 
 @Step("shout") fun String.shout() = uppercase()
 
+@Step("weigh") inline fun weigh(item: String) = item.length
+
 object Stock {
     @Step("reserve") internal fun reserve(item: String) = item
 
@@ -73,7 +75,9 @@ fun recognizesSteps(akkord: Session) {
 
     val kept = ::refund
     val adapted = listOf(Task.call(::lookUp, Id(1)), Task.call(::greet, Name("Ada")), Stock.audited(), Task.call(kept, "tea"))
-    for (hidden in adapted + Task.call { charge(5, "tea") }) {
+    val calling = listOf(Task.call { charge(5, "tea") }, Task.call { listOf("tea").asSequence().map { charge(5, it) }.first() })
+    val inlined = listOf(Task.call(::weigh, "tea"), Task.call { weigh("tea") })
+    for (hidden in adapted + calling + inlined) {
         val refusal = runCatching { akkord.compute(hidden) }.exceptionOrNull()
         check(refusal is OperationRefusedException && "calls the step" in refusal.toString()) { "$hidden: $refusal" }
         akkord.compute(hidden.effect())

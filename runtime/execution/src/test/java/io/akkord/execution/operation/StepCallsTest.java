@@ -10,6 +10,7 @@ import io.akkord.api.Step;
 import io.akkord.api.Task;
 import io.akkord.execution.inline.InlineSession;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class DirectStepCallsTest {
+class StepCallsTest {
 
     interface Bank {
         @Step("direct-transfer")
@@ -38,7 +39,25 @@ class DirectStepCallsTest {
         }
     }
 
-    private final Session session = new InlineSession(DirectStepCallsTest.class.getClassLoader());
+    static class Checkout {
+        static String pay(String item, int depth) {
+            return depth > 0 ? pay(item, depth - 1) : charge(item);
+        }
+
+        String sell(String item) {
+            return pay(item, 0);
+        }
+    }
+
+    static final class Kiosk extends Checkout {}
+
+    record Receipt(String text) {
+        Receipt {
+            text = charge(text);
+        }
+    }
+
+    private final Session session = new InlineSession(StepCallsTest.class.getClassLoader());
 
     @AfterEach
     void close() {
@@ -67,19 +86,49 @@ class DirectStepCallsTest {
         return Stream.of(
                 Named.of("a lambda", Task.call(() -> charge("tea"))),
                 Named.of("a lambda in map", Task.literal(" tea").map(item -> charge(item.strip()))),
-                Named.of("a reference that javac adapts", Task.call(DirectStepCallsTest::chargeAll, "tea")),
-                Named.of("an ordinary method", Task.call(DirectStepCallsTest::chargeInPassing, "tea")),
+                Named.of("a reference that javac adapts", Task.call(StepCallsTest::chargeAll, "tea")),
+                Named.of("an ordinary method", Task.call(StepCallsTest::chargeInPassing, "tea")),
+                Named.of("a helper", Task.call(() -> chargeInPassing("tea"))),
+                Named.of("a recursive helper of another class", Task.call(() -> Checkout.pay("tea", 3))),
+                Named.of("an inherited helper", Task.call(() -> new Kiosk().sell("tea"))),
+                Named.of("a constructor", Task.call(() -> new Receipt("tea").text())),
+                Named.of(
+                        "a nested lambda",
+                        Task.call(() -> Optional.of(" tea")
+                                .map(it -> charge(it.strip()))
+                                .orElseThrow())),
+                Named.of(
+                        "a nested reference",
+                        Task.call(() ->
+                                Optional.of("tea").map(StepCallsTest::charge).orElseThrow())),
                 Named.of("a record", Task.call(new Charging(), "tea")),
                 Named.of("an inherited annotation", Task.call(() -> new Branch().transfer("tea"))));
     }
 
     @ParameterizedTest
     @MethodSource("tasksThatCallAStep")
-    void aTaskThatCallsAStepDirectlyRunsOnlyAsAnEffect(Task<String> task) {
+    void aTaskThatCallsAStepRunsOnlyAsAnEffect(Task<String> task) {
         assertThatThrownBy(() -> session.compute(task))
                 .isInstanceOf(OperationRefusedException.class)
                 .hasMessageContainingAll("calls the step \"direct-", "effect()");
         assertThat(session.compute(task.effect())).isEqualTo("charged tea");
+    }
+
+    @Test
+    void theRefusalNamesTheHelperThatCallsTheStep() {
+        assertThatThrownBy(() -> session.compute(Task.call(() -> new Kiosk().sell("tea"))))
+                .hasMessageContaining("calls the step \"direct-charge\" in " + Checkout.class.getName() + ".pay,");
+    }
+
+    static Task<String> charging(String item) {
+        return Task.call(StepCallsTest::charge, item);
+    }
+
+    @Test
+    void aHelperMayBuildTheTaskOfAStep() {
+        Task<String> task = Task.literal(" tea").flatMap(item -> charging(item.strip()));
+
+        assertThat(session.compute(task)).isEqualTo("charged tea");
     }
 
     static Stream<Named<Task<String>>> combinatorsThatCallAStep() {
@@ -106,7 +155,7 @@ class DirectStepCallsTest {
 
     @Test
     void aStepMayNotBeTheFunctionOfACombinator() {
-        Task<String> task = Task.reduce(List.of(Task.literal("a"), Task.literal("b")), 2, DirectStepCallsTest::join);
+        Task<String> task = Task.reduce(List.of(Task.literal("a"), Task.literal("b")), 2, StepCallsTest::join);
 
         assertThatThrownBy(() -> session.compute(task))
                 .isInstanceOf(OperationRefusedException.class)

@@ -1,0 +1,47 @@
+package io.akkord.api.internal.reference;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.net.URLConnection;
+import java.nio.file.NoSuchFileException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads class files. Unlike a class loader, it distinguishes a missing file from an I/O error. */
+public final class ClassBytes {
+
+    private ClassBytes() {}
+
+    /**
+     * Returns the file of the class with this binary or internal name, or nothing if the loader has none.
+     *
+     * @throws UnreadableClassError if there is a file that cannot be read now
+     */
+    public static Optional<byte[]> of(@Nullable ClassLoader loader, String name) {
+        if (loader == null) {
+            return Optional.empty();
+        }
+        String file = name.replace('.', '/') + ".class";
+        try (InputStream in = open(loader, file)) {
+            return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
+        } catch (NoSuchFileException deletedJar) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UnreadableClassError(file, e);
+        }
+    }
+
+    private static @Nullable InputStream open(ClassLoader loader, String file) throws IOException {
+        InputStream in = loader.getResourceAsStream(file);
+        URL location = in == null ? loader.getResource(file) : null;
+        return location == null ? in : openUncached(location);
+    }
+
+    /** Opens a resource without the JDK's cache of jars, which would keep the jar open after its program has ended. */
+    public static InputStream openUncached(URL location) throws IOException {
+        URLConnection connection = location.openConnection();
+        connection.setUseCaches(false);
+        return connection.getInputStream();
+    }
+}

@@ -1,0 +1,55 @@
+package io.akkord.execution.operation;
+
+import io.akkord.api.Operation;
+import io.akkord.api.OperationRefusedException;
+import io.akkord.api.internal.Declaration;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.execution.kotlin.KotlinClasses;
+import io.akkord.execution.operation.StepSearch.Found;
+import io.akkord.execution.operation.StepSearch.Site;
+import java.lang.invoke.SerializedLambda;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Refuses a pure task whose function calls a step, which would let the step be merged or repeated. Users write such lambdas, and
+ * compilers generate them for some method references.
+ */
+final class StepCalls {
+
+    private StepCalls() {}
+
+    /** @param owner the class that holds the code of the operation */
+    static void refuse(Operation operation, OperationSpec spec, Class<?> owner) {
+        Optional<Declaration> itself = Declaration.of(operation).filter(declared -> !declared.isWorkflow());
+        if (itself.isPresent()) {
+            throw new OperationRefusedException(
+                    "the " + itself.get() + " is the function of a combinator such as reduce"
+                            + " or flatMap, which is not an effect; give the step a task of its own with Task.call or map");
+        }
+        SerializedLambda lambda = LambdaSource.of(operation).describe(operation);
+        Site function = new Site(
+                owner, lambda == null ? "apply" : lambda.getImplMethodName() + lambda.getImplMethodSignature());
+        Found found = StepSearch.from(function)
+                .or(() -> lambda == null ? Optional.empty() : stepInCapturedReferences(lambda))
+                .orElse(null);
+        if (found != null) {
+            throw new OperationRefusedException("operation " + spec.displayName() + " calls the " + found.step()
+                    + (found.caller().equals(function)
+                            ? " directly"
+                            : " in " + found.caller().shown())
+                    + ", but its task is not an effect and could be merged or run again. Give the step a task of"
+                    + " its own, with a method reference and exactly its parameters, or call it in a task that is marked"
+                    + " with effect()" + (found.isInlined() ? ". A step must not be an inline function" : ""));
+        }
+    }
+
+    /** Kotlin wraps a function reference that was kept in a variable in a lambda that captures it. */
+    private static Optional<Found> stepInCapturedReferences(SerializedLambda lambda) {
+        return IntStream.range(0, lambda.getCapturedArgCount())
+                .mapToObj(lambda::getCapturedArg)
+                .filter(captured -> captured != null && KotlinClasses.isFunctionReference(captured.getClass()))
+                .flatMap(reference -> StepSearch.from(new Site(reference.getClass(), "invoke")).stream())
+                .findFirst();
+    }
+}
