@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Tasks that submit tasks, begin other graphs, or give up what they have asked for. */
@@ -66,10 +67,20 @@ class SubmittingTasksTest extends OnOneSlot {
         return RUNS.incrementAndGet();
     }
 
-    /** Has a class file in a jar that cannot be opened. */
+    /** Has a class file in a jar that cannot be opened, for the first two reads. */
     private static final class Unreadable extends ClassLoader {
+        private static final AtomicInteger RECOVERIES = new AtomicInteger();
+
+        /** Each read looks for the file twice. */
+        private final AtomicInteger failuresLeft = new AtomicInteger(4);
+
         @Override
         protected URL findResource(String name) {
+            int left = failuresLeft.getAndDecrement();
+            if (left <= 0) {
+                RECOVERIES.addAndGet(left == 0 ? 1 : 0);
+                return null;
+            }
             try {
                 return URI.create("jar:" + Path.of("pom.xml").toUri() + "!/" + name)
                         .toURL();
@@ -106,6 +117,7 @@ class SubmittingTasksTest extends OnOneSlot {
         assertThat(node.akkord().compute(order)).isEqualTo("shipped");
         assertThat(TRIES).hasValue(3);
         assertThat(RUNS).hasValue(1);
+        assertThat(Unreadable.RECOVERIES).hasValue(2);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.akkord.execution.check;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.ExchangeIndex;
@@ -68,7 +69,7 @@ final class OpenTasks {
                 bodies.body(row);
                 decodeLiterals(task);
                 decodeInputs(task);
-            } catch (AkkordException | LinkageError unusable) {
+            } catch (AkkordException | LinkageError | UnreadableClassError unusable) {
                 found.add(stored.obstacle(
                         task,
                         Obstacle.reasonOf(unusable),

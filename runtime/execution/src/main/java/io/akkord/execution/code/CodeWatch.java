@@ -1,12 +1,11 @@
 package io.akkord.execution.code;
 
 import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.reference.UnreadableClassError;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -25,7 +24,7 @@ public final class CodeWatch {
 
     private final Function<String, Optional<GraphCode>> codes;
     private final Consumer<String> found;
-    private final Set<String> graphs = new LinkedHashSet<>();
+    private final Map<String, Throwable> graphs = new LinkedHashMap<>();
     private boolean isWatching;
 
     /**
@@ -37,16 +36,17 @@ public final class CodeWatch {
         this.found = found;
     }
 
-    public synchronized void add(String graph) {
-        graphs.add(graph);
+    /** @param cause the error with which a task has missed its code */
+    public synchronized void add(String graph, Throwable cause) {
+        graphs.put(graph, cause);
         if (!isWatching) {
             isWatching = true;
             DaemonThreads.start("akkord-missing-code", this::watch);
         }
     }
 
-    private synchronized List<String> takeAll() {
-        List<String> all = List.copyOf(graphs);
+    private synchronized Map<String, Throwable> takeAll() {
+        Map<String, Throwable> all = new LinkedHashMap<>(graphs);
         graphs.clear();
         isWatching = !all.isEmpty();
         return all;
@@ -54,7 +54,7 @@ public final class CodeWatch {
 
     private void watch() {
         long tookNanos = 0;
-        List<String> waiting;
+        Map<String, Throwable> waiting;
         do {
             LockSupport.parkNanos(Math.min(
                     TimeUnit.MINUTES.toNanos(1),
@@ -66,17 +66,16 @@ public final class CodeWatch {
         } while (!waiting.isEmpty());
     }
 
-    private void look(List<String> waiting) {
+    private void look(Map<String, Throwable> waiting) {
         Map<ClassLoader, Boolean> programs = new HashMap<>();
-        for (String graph : waiting) {
-            codes.apply(graph).ifPresent(code -> {
-                if (programs.computeIfAbsent(code.codec().loader(), loader -> isBack(code))) {
-                    found.accept(graph);
-                } else {
-                    add(graph);
-                }
-            });
-        }
+        waiting.forEach((graph, cause) -> codes.apply(graph).ifPresent(code -> {
+            if (programs.computeIfAbsent(code.codec().loader(), loader -> isBack(code))
+                    && !(cause instanceof UnreadableClassError unreadable && unreadable.persists())) {
+                found.accept(graph);
+            } else {
+                add(graph, cause);
+            }
+        }));
     }
 
     /** Any other failure is left for the tasks to report. */
@@ -84,7 +83,7 @@ public final class CodeWatch {
         try {
             code.fetch();
             return true;
-        } catch (RuntimeException | LinkageError e) {
+        } catch (RuntimeException | LinkageError | UnreadableClassError e) {
             return !(e instanceof MissingProgramException);
         }
     }

@@ -7,24 +7,26 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Finds the calls that Kotlin has replaced with the body of an {@code inline} function. The compiler marks each with a local
  * variable, and lists the classes from which it has copied code in the source map of the class (JSR 45).
+ *
+ * @param calls has a call without a descriptor for each inlined function and each class that may declare it
+ * @param declared the names of the class's own inline functions, each of which carries its own mark
  */
-public final class InlinedFunctions {
+public record InlinedFunctions(List<Call> calls, Set<String> declared) {
 
     private static final String MARKER = "$i$f$";
     private static final Pattern COPIED_CLASS = Pattern.compile("(?m)^\\+ \\d+ .+\\R(.+)$");
 
-    private InlinedFunctions() {}
-
-    /** Returns a call without a descriptor for each inlined function and each class that may declare it. */
-    public static List<Call> in(Class<?> type, byte[] file) {
+    public static InlinedFunctions in(Class<?> type, byte[] file) {
         if (!KotlinClasses.isKotlin(type)) {
-            return List.of();
+            return new InlinedFunctions(List.of(), Set.of());
         }
         ClassModel model = ClassFile.of().parse(file);
         List<String> owners = model.findAttribute(Attributes.sourceDebugExtension()).stream()
@@ -34,10 +36,14 @@ public final class InlinedFunctions {
                 .map(found -> found.group(1).replace('/', '.'))
                 .distinct()
                 .toList();
-        return model.methods().stream()
+        List<Call> calls = model.methods().stream()
                 .flatMap(method -> inlinedIn(method)
                         .flatMap(name -> owners.stream().map(owner -> new Call(signature(method), owner, name, ""))))
                 .toList();
+        Set<String> declared = model.methods().stream()
+                .flatMap(method -> inlinedIn(method).filter(method.methodName()::equalsString))
+                .collect(Collectors.toUnmodifiableSet());
+        return new InlinedFunctions(calls, declared);
     }
 
     private static String signature(MethodModel method) {

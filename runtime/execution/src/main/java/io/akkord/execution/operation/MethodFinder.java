@@ -1,6 +1,7 @@
 package io.akkord.execution.operation;
 
 import io.akkord.api.EntityGraph;
+import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.naming.StableNames;
@@ -64,7 +65,7 @@ final class MethodFinder {
                     spec.className(), spec.methodName().isEmpty() ? "apply" : spec.methodName(), spec.signature());
         }
         try {
-            return Class.forName(names.present(spec.className()), false, loader);
+            return ClassBytes.load(loader, names.present(spec.className()));
         } catch (ClassNotFoundException | LinkageError e) {
             throw missing(spec, e);
         }

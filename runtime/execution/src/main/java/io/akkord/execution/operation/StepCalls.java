@@ -8,6 +8,8 @@ import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.operation.StepSearch.Found;
 import io.akkord.execution.operation.StepSearch.Site;
 import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -28,8 +30,9 @@ final class StepCalls {
                             + " or flatMap, which is not an effect; give the step a task of its own with Task.call or map");
         }
         SerializedLambda lambda = LambdaSource.of(operation).describe(operation);
-        Site function = new Site(
-                owner, lambda == null ? "apply" : lambda.getImplMethodName() + lambda.getImplMethodSignature());
+        Site function = lambda == null
+                ? new Site(declaringApply(operation.getClass()), "apply")
+                : new Site(owner, lambda.getImplMethodName() + lambda.getImplMethodSignature());
         Found found = StepSearch.from(function)
                 .or(() -> lambda == null ? Optional.empty() : stepInCapturedReferences(lambda))
                 .orElse(null);
@@ -41,6 +44,19 @@ final class StepCalls {
                     + ", but its task is not an effect and could be merged or run again. Give the step a task of"
                     + " its own, with a method reference and exactly its parameters, or call it in a task that is marked"
                     + " with effect()" + (found.isInlined() ? ". A step must not be an inline function" : ""));
+        }
+    }
+
+    /** An enum constant may have a body of its own, and a record may inherit its method from an interface. */
+    private static Class<?> declaringApply(Class<?> type) {
+        try {
+            return Declaration.methodsOf(type)
+                    .filter(method -> method.getName().equals("apply") && !Modifier.isAbstract(method.getModifiers()))
+                    .findFirst()
+                    .<Class<?>>map(Method::getDeclaringClass)
+                    .orElse(type);
+        } catch (LinkageError optionalDependency) {
+            return type;
         }
     }
 

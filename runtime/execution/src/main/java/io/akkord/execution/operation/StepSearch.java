@@ -40,13 +40,14 @@ final class StepSearch {
         }
     }
 
-    private record Code(List<ClassFile.Call> calls, Map<String, Optional<Found>> results) {}
+    /** @param inline the names of the inline functions that the class declares */
+    private record Code(List<ClassFile.Call> calls, Set<String> inline, Map<String, Optional<Found>> results) {}
 
     private static final List<String> WITHOUT_STEPS = List.of("java.", "kotlin.", "scala.", "io.akkord.api.", "[");
 
     /** Unrelated projects share some domains, whose root packages therefore have three names. */
-    private static final Pattern ROOT_PACKAGE =
-            Pattern.compile("(?:(?:io|com)\\.git(?:hub|lab)|org\\.apache|io\\.akkord|[^.]+)\\.[^.]+");
+    private static final Pattern ROOT_PACKAGE = Pattern.compile(
+            "(?:(?:io|com)\\.git(?:hub|lab)|org\\.apache|io\\.akkord|com|org|net|edu|gov|dev|[a-z]{2})\\.[^.]+");
 
     private static final ClassValue<Code> KNOWN = new ClassValue<>() {
         @Override
@@ -67,7 +68,6 @@ final class StepSearch {
     }
 
     private static Optional<Found> search(Site start, Function<Class<?>, Code> code) {
-        String root = rootOf(start.type());
         StableNames names = new StableNames(start.type().getClassLoader());
         Set<Site> seen = new HashSet<>(Set.of(start));
         Queue<Site> open = new ArrayDeque<>(seen);
@@ -79,60 +79,81 @@ final class StepSearch {
                         || names.isOfLibrary(call.owner())) {
                     continue;
                 }
-                try {
-                    Class<?> owner =
-                            Class.forName(call.owner(), false, caller.type().getClassLoader());
-                    List<Method> called = resolve(owner, call);
-                    Optional<Declaration> declared = called.stream()
-                            .flatMap(method -> Declaration.of(method).stream())
-                            .filter(declaration -> !declaration.isWorkflow())
-                            .findFirst();
-                    if (declared.isPresent()) {
-                        return Optional.of(new Found(declared.get(), caller, call.isInlined()));
-                    }
-                    Site next = new Site(
-                            called.isEmpty() ? owner : called.getFirst().getDeclaringClass(),
-                            call.name() + call.descriptor());
-                    if (!call.isInlined() && rootOf(next.type()).equals(root) && seen.add(next)) {
-                        open.add(next);
-                    }
-                } catch (ClassNotFoundException | LinkageError _) {
-                    // The class, or one that it names, exists only on workers.
+                Class<?> owner = load(call.owner(), caller.type()).orElse(null);
+                if (owner == null) {
+                    continue;
+                }
+                List<Method> called = resolve(owner, call);
+                Optional<Declaration> declared = called.stream()
+                        .flatMap(method -> Declaration.of(method).stream())
+                        .filter(declaration -> !declaration.isWorkflow())
+                        .findFirst();
+                if (declared.isPresent()) {
+                    return Optional.of(new Found(declared.get(), caller, call.isInlined()));
+                }
+                Site next = new Site(
+                        called.isEmpty() ? owner : called.getFirst().getDeclaringClass(),
+                        call.name() + call.descriptor());
+                if (!call.isInlined() && rootOf(next.type()).equals(rootOf(start.type())) && seen.add(next)) {
+                    open.add(next);
                 }
             }
         }
         return Optional.empty();
     }
 
-    /** Returns several methods if only the name of the function is known, and none for a constructor. */
-    private static List<Method> resolve(Class<?> owner, ClassFile.Call call) {
-        String name = KotlinClasses.functionBehind(call.name());
-        if (name.equals(call.name()) && !call.isInlined()) {
-            return Declaration.find(owner, name, call.descriptor()).stream().toList();
+    private static Optional<Class<?>> load(String name, Class<?> caller) {
+        try {
+            return Optional.of(ClassBytes.load(caller.getClassLoader(), name));
+        } catch (ClassNotFoundException | LinkageError onlyOnWorkers) {
+            return Optional.empty();
         }
-        return Declaration.methodsOf(owner)
-                .filter(method -> method.getName().equals(name))
-                .toList();
     }
 
-    /** All packages with fewer than two names have the same root. */
+    /**
+     * Returns several methods if only the name of the function is known. There are none for a constructor, and for a class
+     * whose methods name a type that is missing.
+     */
+    private static List<Method> resolve(Class<?> owner, ClassFile.Call call) {
+        String name = KotlinClasses.functionBehind(call.name());
+        try {
+            if (name.equals(call.name()) && !call.isInlined()) {
+                return Declaration.find(owner, name, call.descriptor()).stream().toList();
+            }
+            return Declaration.methodsOf(owner)
+                    .filter(method -> method.getName().equals(name))
+                    .filter(method -> !call.isInlined() || isInline(method))
+                    .toList();
+        } catch (LinkageError optionalDependency) {
+            return List.of();
+        }
+    }
+
+    private static boolean isInline(Method method) {
+        return KNOWN.get(method.getDeclaringClass()).inline().contains(method.getName());
+    }
+
+    /** A package that does not begin with a domain has the empty root. */
     private static String rootOf(Class<?> type) {
         Matcher root = ROOT_PACKAGE.matcher(type.getPackageName());
         return root.lookingAt() ? root.group() : "";
     }
 
     private static Code read(Class<?> type) {
+        byte[] file = ClassBytes.of(type.getClassLoader(), type.getName()).orElse(null);
+        if (file == null) {
+            return new Code(List.of(), Set.of(), new ConcurrentHashMap<>());
+        }
+        InlinedFunctions inlined = InlinedFunctions.in(type, file);
         return new Code(
-                ClassBytes.of(type.getClassLoader(), type.getName())
-                        .map(file -> calls(type, file))
-                        .orElse(List.of()),
+                Stream.concat(calls(file).stream(), inlined.calls().stream()).toList(),
+                inlined.declared(),
                 new ConcurrentHashMap<>());
     }
 
-    private static List<ClassFile.Call> calls(Class<?> type, byte[] file) {
+    private static List<ClassFile.Call> calls(byte[] file) {
         try {
-            return Stream.concat(ClassFile.of(file).calls().stream(), InlinedFunctions.in(type, file).stream())
-                    .toList();
+            return ClassFile.of(file).calls();
         } catch (IOException unknownFormat) {
             return List.of();
         }

@@ -1,6 +1,7 @@
 package io.akkord.execution.task;
 
 import io.akkord.api.Parts;
+import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.state.Aliases;
 import io.akkord.execution.value.type.UndecodableException;
@@ -28,7 +29,7 @@ record MethodBody(Supplier<TaskBody> method, ValueCodec codec) implements TaskBo
             Object answer = method.get().run(literals, inputs);
 
             return Parts.of(Arrays.asList(kept(state), codec.copy(answer), null));
-        } catch (InterruptedException | OutOfMemoryError ofThisAttempt) {
+        } catch (InterruptedException | OutOfMemoryError | UnreadableClassError ofThisAttempt) {
             throw ofThisAttempt;
         } catch (Throwable thrown) {
             if (Thread.currentThread().isInterrupted() || UndecodableException.dependsOnCode(thrown)) {

@@ -106,7 +106,7 @@ public final class TaskBodies {
     }
 
     /** The supervisor does not keep an operation from this worker unless it has learned that the code differs. */
-    private ResolvedOperation resolve(OperationSpec spec) {
+    private void compareLate(OperationSpec spec) {
         if (!uncompared.isEmpty() && uncompared.contains(spec)) {
             long present = code.presentFingerprint(spec);
             if (present != 0 && present != spec.fingerprint()) {
@@ -115,7 +115,6 @@ public final class TaskBodies {
                                 + " has changed since its graph was submitted; restart this worker to be able to accept the change");
             }
         }
-        return code.resolve(spec);
     }
 
     /** The operation of a row; an IllegalArgumentException if the row is not defined. */
@@ -160,10 +159,11 @@ public final class TaskBodies {
     }
 
     private TaskBody make(OperationSpec spec) {
+        compareLate(spec);
         return switch (spec.kind()) {
-            case CALL -> new Bodies.Call(resolve(spec), codec);
-            case FOLD -> new Bodies.Fold(requireTwo(resolve(spec)), codec);
-            case METHOD -> new MethodBody(() -> new Bodies.Call(resolve(spec), codec), codec);
+            case CALL -> new Bodies.Call(code.resolve(spec), codec);
+            case FOLD -> new Bodies.Fold(requireTwo(code.resolve(spec)), codec);
+            case METHOD -> new MethodBody(() -> new Bodies.Call(code.resolve(spec), codec), codec);
             case ANSWER -> new AnswerBody(codec);
             case GATHER, EXCHANGE -> new Bodies.Gather(codec);
             case CONSTANT, PART, SETTLE -> new Bodies.Constant(codec);
@@ -178,7 +178,7 @@ public final class TaskBodies {
     }
 
     private GrowingBody growing(OperationSpec spec) {
-        return new GrowingBody(new Bodies.Call(resolve(spec), codec), codec, () -> version);
+        return new GrowingBody(new Bodies.Call(code.resolve(spec), codec), codec, () -> version);
     }
 
     private FusedStep[] steps(OperationSpec fused) {
@@ -187,9 +187,10 @@ public final class TaskBodies {
 
     private FusedStep step(int row) {
         OperationSpec spec = row(row).spec;
+        compareLate(spec);
         return switch (spec.kind()) {
-            case CALL -> new FusedStep(spec.kind(), resolve(spec), codec);
-            case FOLD -> new FusedStep(spec.kind(), requireTwo(resolve(spec)), codec);
+            case CALL -> new FusedStep(spec.kind(), code.resolve(spec), codec);
+            case FOLD -> new FusedStep(spec.kind(), requireTwo(code.resolve(spec)), codec);
             default -> new FusedStep(spec.kind(), null, codec);
         };
     }

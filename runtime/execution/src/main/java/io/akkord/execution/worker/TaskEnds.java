@@ -82,7 +82,7 @@ public final class TaskEnds {
         if (error instanceof UnreadableClassError
                 || (error instanceof MissingProgramException && run.execution().endedWithoutBody())) {
             core.failed(run.row(), Failures.of(error).with(Failure.Note.MISSING_PROGRAM, ""), false);
-            missingCode.add(run.row().graphId());
+            missingCode.add(run.row().graphId(), error);
         } else if (error instanceof LinkageError && isWorkflow(run.row())) {
             core.failed(run.row(), Failures.of(error).with(Failure.Note.MISSING_CODE, ""), false);
         } else if (error instanceof UnkeptResultException unkept) {

@@ -71,12 +71,20 @@ class FingerprintsTest {
     @TempDir
     Path directory;
 
-    /** While it fails, it loads classes but cannot open their files as resources, and reports that as the JDK does. */
+    /** While it fails, it cannot open its files, and reports that as the JDK does. */
     private static final class FailingLoader extends URLClassLoader {
         boolean fails;
 
         FailingLoader(Path classes) throws IOException {
             super(new URL[] {classes.toUri().toURL()}, FingerprintsTest.class.getClassLoader());
+        }
+
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            if (fails) {
+                throw new ClassNotFoundException(name);
+            }
+            return super.findClass(name);
         }
 
         @Override
@@ -118,10 +126,27 @@ class FingerprintsTest {
                 .mapToObj(place -> edits.getOrDefault(place, ORIGINAL.get(place)))
                 .toArray();
         Path source = Files.writeString(classes.resolve("Shop.java"), SHOP.formatted(places));
+        Path bank = Files.writeString(classes.resolve("Bank.java"), """
+                package example.billing;
+                public class Bank {
+                    @io.akkord.api.Step("charge") static int charge() { return 1; }
+                    public static int pay() { return charge(); }
+                }
+                """);
         String api =
                 Task.class.getProtectionDomain().getCodeSource().getLocation().getPath();
         assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(null, null, null, "-proc:none", "-cp", api, source.toString()))
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "-cp",
+                                api,
+                                "-d",
+                                classes.toString(),
+                                source.toString(),
+                                bank.toString()))
                 .isZero();
         FailingLoader loader = new FailingLoader(classes);
         ValueCodec codec = new ValueCodec(AllowList.everything(), loader);
@@ -221,11 +246,14 @@ class FingerprintsTest {
     @Test
     void anOperationWhoseClassFileCannotBeReadIsNotSubmittedWithoutAFingerprint() throws Throwable {
         Build build = build(Map.of());
+        build.loader().loadClass("Shop");
+        build.loader().loadClass("Shop$Tax");
         build.loader().fails = true;
 
         assertThatThrownBy(() -> build.spec("reference"))
                 .isInstanceOf(UnreadableClassError.class)
-                .hasMessageContainingAll("Shop.class", "Too many open files");
+                .hasMessageContainingAll("class Shop", "Too many open files")
+                .matches(error -> ((UnreadableClassError) error).persists());
 
         build.loader().fails = false;
         assertThat(build.spec("reference").fingerprint())
@@ -245,8 +273,42 @@ class FingerprintsTest {
     }
 
     @Test
+    void theCallOfAStatefulObjectDoesNotRecordAnUnreadableClassAsItsAnswer() throws Throwable {
+        Build worker = build(Map.of());
+        OperationSpec call = build(Map.of()).spec("reference");
+        OperationSpec method = new OperationSpec(
+                OperationSpec.Kind.METHOD,
+                call.className(),
+                call.methodName(),
+                call.signature(),
+                call.methodKind(),
+                call.captured(),
+                0,
+                false,
+                new int[0]);
+        TaskBodies bodies = new TaskBodies(worker.resolver(), worker.codec());
+        bodies.define(0, List.of(method));
+        worker.loader().fails = true;
+
+        assertThatThrownBy(() -> bodies.body(0).run(new byte[0], new Object[] {1}))
+                .isInstanceOf(UnreadableClassError.class);
+    }
+
+    @Test
     void aWorkerRunsAnOperationOnceItsClassFileCanBeRead() throws Throwable {
         assertThat(definedDuringAFailure(build(Map.of())).body(0)).isNotNull();
+    }
+
+    @Test
+    void aPureTaskIsRefusedIfAnotherPackageOfAProgramWithoutADomainCallsAStep() throws Throwable {
+        Build build = build(
+                Map.of(0, "public static Operation0<Object> order() { return () -> example.billing.Bank.pay(); }"));
+
+        Operation order =
+                (Operation) build.loader().loadClass("Shop").getMethod("order").invoke(null);
+        OperationSpec spec = build.spec("order");
+        assertThatThrownBy(() -> new OperationEncoder(build.codec()).requireNoStepCall(order, spec))
+                .hasMessageContaining("calls the step \"charge\" in example.billing.Bank.pay");
     }
 
     @Test

@@ -57,6 +57,24 @@ class StepCallsTest {
         }
     }
 
+    enum Payment implements Operation1<String, String> {
+        CARD {
+            @Override
+            public String apply(String item) {
+                return charge(item);
+            }
+        }
+    }
+
+    interface Chargeable extends Operation1<String, String> {
+        @Override
+        default String apply(String item) {
+            return charge(item);
+        }
+    }
+
+    record Subscription() implements Chargeable {}
+
     private final Session session = new InlineSession(StepCallsTest.class.getClassLoader());
 
     @AfterEach
@@ -101,6 +119,8 @@ class StepCallsTest {
                         "a nested reference",
                         Task.call(() ->
                                 Optional.of("tea").map(StepCallsTest::charge).orElseThrow())),
+                Named.of("the body of an enum constant", Task.call(Payment.CARD, "tea")),
+                Named.of("a default method", Task.call(new Subscription(), "tea")),
                 Named.of("a record", Task.call(new Charging(), "tea")),
                 Named.of("an inherited annotation", Task.call(() -> new Branch().transfer("tea"))));
     }

@@ -28,7 +28,23 @@ public final class ClassBytes {
         } catch (NoSuchFileException deletedJar) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new UnreadableClassError(file, e);
+            throw new UnreadableClassError(loader, name, e);
+        }
+    }
+
+    /**
+     * Loads a class without initializing it.
+     *
+     * @throws UnreadableClassError if there is a file that cannot be read now
+     */
+    public static Class<?> load(ClassLoader loader, String name) throws ClassNotFoundException {
+        try {
+            return Class.forName(name, false, loader);
+        } catch (ClassNotFoundException missing) {
+            if (of(loader, name).isEmpty()) {
+                throw missing;
+            }
+            return Class.forName(name, false, loader);
         }
     }
 

@@ -9,7 +9,22 @@ import java.io.IOException;
 public final class UnreadableClassError extends Error {
     private static final long serialVersionUID = 1L;
 
-    UnreadableClassError(String file, IOException cause) {
-        super("the class file " + file + " cannot be read: " + cause, cause);
+    private final transient ClassLoader loader;
+    private final String name;
+
+    UnreadableClassError(ClassLoader loader, String name, IOException cause) {
+        super("the file of class " + name + " cannot be read: " + cause, cause);
+        this.loader = loader;
+        this.name = name;
+    }
+
+    /** Reads the file again, and returns whether that still fails. */
+    public boolean persists() {
+        try {
+            ClassBytes.of(loader, name);
+            return false;
+        } catch (UnreadableClassError _) {
+            return true;
+        }
     }
 }

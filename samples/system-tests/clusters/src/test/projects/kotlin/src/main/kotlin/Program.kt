@@ -55,6 +55,8 @@ fun ignore(x: Int) {}
 
 @Step("weigh") inline fun weigh(item: String) = item.length
 
+@Step("count") fun count(item: String) = item.length
+
 object Stock {
     @Step("reserve") internal fun reserve(item: String) = item
 
@@ -72,6 +74,8 @@ fun recognizesSteps(akkord: Session) {
     check(akkord.compute(charged) == "tea: 5")
     check(runCatching { Task.call(::discount, 5L) }.exceptionOrNull() is OperationRefusedException)
     check(runCatching { Task.call("tea"::shout) }.exceptionOrNull() is OperationRefusedException)
+
+    check(akkord.compute(Task.call { listOf(1, 2).count { it > 1 } }) == 1)
 
     val kept = ::refund
     val adapted = listOf(Task.call(::lookUp, Id(1)), Task.call(::greet, Name("Ada")), Stock.audited(), Task.call(kept, "tea"))
