@@ -85,8 +85,7 @@ final class StepSearch {
                 }
                 List<Method> called = resolve(owner, call);
                 Optional<Declaration> declared = called.stream()
-                        .flatMap(method -> Declaration.of(method).stream())
-                        .filter(declaration -> !declaration.isWorkflow())
+                        .flatMap(method -> stepOf(method).stream())
                         .findFirst();
                 if (declared.isPresent()) {
                     return Optional.of(new Found(declared.get(), caller, call.isInlined()));
@@ -126,6 +125,14 @@ final class StepSearch {
                     .toList();
         } catch (LinkageError optionalDependency) {
             return List.of();
+        }
+    }
+
+    private static Optional<Declaration> stepOf(Method method) {
+        try {
+            return Declaration.of(method).filter(declaration -> !declaration.isWorkflow());
+        } catch (LinkageError optionalDependencyOfASupertype) {
+            return Optional.empty();
         }
     }
 

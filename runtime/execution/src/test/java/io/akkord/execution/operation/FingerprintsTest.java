@@ -320,6 +320,23 @@ class FingerprintsTest {
                 .hasMessageContaining("has changed");
     }
 
+    @Test
+    void aPureTaskMayCallAHelperWhoseSuperclassNamesAMissingClass() throws Throwable {
+        Build build = build(Map.of(0, """
+                static class Extra {}
+                static class Base { void use(Extra extra) {} }
+                static class Helper extends Base { int count() { return 1; } }
+                public static Operation0<Object> order() { return () -> new Helper().count(); }"""));
+        Files.delete(Path.of(build.loader().getURLs()[0].toURI()).resolve("Shop$Extra.class"));
+        Operation order =
+                (Operation) build.loader().loadClass("Shop").getMethod("order").invoke(null);
+        OperationSpec spec = build.spec("order");
+
+        new OperationEncoder(build.codec()).requireNoStepCall(order, spec);
+
+        assertThat(build.resolver().resolve(spec).invoke(new Object[0])).isEqualTo(1);
+    }
+
     private Build transfer(String body) throws IOException {
         return build(Map.of(
                 0,

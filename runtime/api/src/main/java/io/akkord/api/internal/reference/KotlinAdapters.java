@@ -78,7 +78,13 @@ public final class KotlinAdapters {
                 .noneMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"))) {
             return Optional.empty();
         }
-        return ClassBytes.of(host.getClassLoader(), lambda.getImplClass()).stream()
+        Optional<byte[]> bytes = ClassBytes.of(host.getClassLoader(), lambda.getImplClass());
+        if (bytes.isEmpty() && host.getResource("/" + lambda.getImplClass() + ".class") != null) {
+            throw new OperationRefusedException(
+                    "the jar of " + host.getName()
+                            + " was deleted while the program ran, so its function references cannot be read; restart the program");
+        }
+        return bytes.stream()
                 .flatMap(file -> ClassFile.of().parse(file).methods().stream())
                 .filter(method -> method.methodName().equalsString(lambda.getImplMethodName())
                         && method.methodType().equalsString(lambda.getImplMethodSignature()))
