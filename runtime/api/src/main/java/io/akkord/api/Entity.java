@@ -90,7 +90,12 @@ public final class Entity<S> {
      * @throws IllegalArgumentException if the key is invalid
      */
     public <R> R callOnce(String idempotencyKey, Operation1<S, R> method) {
-        return send(idempotencyKey, List.of(idempotencyKey, Portable.of(constructor), Portable.of(method)));
+        return send(
+                idempotencyKey,
+                List.of(
+                        idempotencyKey,
+                        Portable.of(constructor).impure(),
+                        Portable.of(method).impure()));
     }
 
     /**
@@ -111,8 +116,8 @@ public final class Entity<S> {
                 idempotencyKey,
                 List.of(
                         idempotencyKey,
-                        Portable.of(constructor),
-                        Portable.of(method),
+                        Portable.of(constructor).impure(),
+                        Portable.of(method).impure(),
                         Task.literal(argument).literalValue().orElseThrow()));
     }
 

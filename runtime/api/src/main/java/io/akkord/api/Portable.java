@@ -10,27 +10,41 @@ import org.jspecify.annotations.Nullable;
  * can appear anywhere in a literal or in a record operation, and tasks can pass it on.
  *
  * <p>Like any {@link Operation}, the function is sent by name and checked against the worker's allow-list. A worker
- * rejects the function if its class differs from the submitted class. This class is thread-safe.
+ * rejects the function if its class differs from the submitted class. Since a collection may run it again, a function
+ * that is or calls a {@link Step} is refused unless it is marked as {@linkplain #impure() impure}. This class is
+ * thread-safe.
  *
  * @param <F> one of the interfaces {@link Operation0} to {@link Operation8}
  */
 public final class Portable<F extends Operation> {
     private final @Nullable F function;
     private final byte[] name;
+    private final boolean impure;
 
-    private Portable(@Nullable F function, byte[] name) {
+    private Portable(@Nullable F function, byte[] name, boolean impure) {
         this.function = function;
         this.name = name;
+        this.impure = impure;
     }
 
     /** Wraps a non-null function. The values that the function captures are read when the graph is submitted. */
     public static <F extends Operation> Portable<F> of(F function) {
-        return new Portable<>(Objects.requireNonNull(function, "the function is null"), new byte[0]);
+        return new Portable<>(Objects.requireNonNull(function, "the function is null"), new byte[0], false);
+    }
+
+    /** Allows the function to call steps as ordinary methods. Use this only if impure tasks or sinks call it. */
+    public Portable<F> impure() {
+        return new Portable<>(function, name, true);
+    }
+
+    /** Returns whether {@link #impure} made this wrapper. The mark is not serialized, and equality ignores it. */
+    public boolean isImpure() {
+        return impure;
     }
 
     /** Restores a wrapper from its serialized name. This method is intended for runtime implementations. */
     public static Portable<?> named(byte[] name) {
-        return new Portable<>(null, name.clone());
+        return new Portable<>(null, name.clone(), false);
     }
 
     /** Returns the serialized name of the function. This method is intended for runtime implementations. */

@@ -2,15 +2,18 @@ package io.akkord.api.internal;
 
 import io.akkord.api.Operation;
 import io.akkord.api.Operation0;
+import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Step;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.Workflow;
+import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.api.internal.reference.KotlinAdapters;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -91,13 +94,38 @@ public record Declaration(boolean isWorkflow, String name) {
                     || lambda.getImplClass().startsWith("java/")) {
                 return Optional.empty();
             }
-            return find(
-                    Class.forName(lambda.getImplClass().replace('/', '.'), false, type.getClassLoader()),
-                    lambda.getImplMethodName(),
-                    lambda.getImplMethodSignature());
+            Class<?> owner = Class.forName(lambda.getImplClass().replace('/', '.'), false, type.getClassLoader());
+            try {
+                return find(owner, lambda.getImplMethodName(), lambda.getImplMethodSignature());
+            } catch (LinkageError optionalDependency) {
+                requireNoneHidden(owner, lambda.getImplMethodName(), optionalDependency);
+                return Optional.empty();
+            }
         } catch (ReflectiveOperationException | InaccessibleObjectException | LinkageError notAMethod) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Refuses a method that may be declared although reflection cannot show it, because another method of its class or of a
+     * supertype names a missing type.
+     *
+     * @param cause what reflection has thrown
+     */
+    public static void requireNoneHidden(Class<?> type, String method, LinkageError cause) {
+        String file = ClassBytes.of(type.getClassLoader(), type.getName())
+                .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))
+                .orElse("");
+        boolean declares =
+                file.contains(Step.class.descriptorString()) || file.contains(Workflow.class.descriptorString());
+        boolean isGenerated = method.contains("$") || method.startsWith("<");
+        // The constant pool has the length of a name in front of it.
+        if (declares && !isGenerated && file.contains((char) method.length() + method)) {
+            throw new OperationRefusedException("Akkord cannot tell whether " + type.getName() + "." + method
+                    + " is a step or a workflow, because Java cannot list the methods of its class (" + cause
+                    + "); add the missing class to the class path, or move the methods that name it to another class");
+        }
+        parentsOf(type).forEach(parent -> requireNoneHidden(parent, method, cause));
     }
 
     /** Returns the method of a class or its supertypes that has this name and descriptor. */
@@ -114,9 +142,12 @@ public record Declaration(boolean isWorkflow, String name) {
     public static Stream<Method> methodsOf(Class<?> type) {
         return Stream.concat(
                 Arrays.stream(type.getDeclaredMethods()).filter(method -> !method.isBridge()),
-                Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()))
-                        .filter(parent -> !parent.getName().startsWith("java."))
-                        .flatMap(Declaration::methodsOf));
+                parentsOf(type).flatMap(Declaration::methodsOf));
+    }
+
+    private static Stream<Class<?>> parentsOf(Class<?> type) {
+        return Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()))
+                .filter(parent -> !parent.getName().startsWith("java."));
     }
 
     public static Optional<Declaration> of(Method method) {

@@ -25,8 +25,10 @@ public final class ClassFile {
      * An instruction that invokes a method.
      *
      * @param caller the name and descriptor of the method that contains the instruction
+     * @param serializableAs the interface of the serializable lambda or method reference that the instruction creates instead
+     *     of invoking the method; otherwise empty
      */
-    public record Call(String caller, String owner, String name, String descriptor) {
+    public record Call(String caller, String owner, String name, String descriptor, String serializableAs) {
 
         /** Whether the compiler has replaced the call with the body of the function, whose descriptor is then not known. */
         public boolean isInlined() {
@@ -161,7 +163,7 @@ public final class ClassFile {
         return uses;
     }
 
-    /** The invocations in all methods. A lambda or a method reference counts as one unless it is serializable, as operations are. */
+    /** The invocations in all methods. A lambda or a method reference counts as one. */
     public List<Call> calls() {
         List<Call> calls = new ArrayList<>();
         for (Method method : methods) {
@@ -170,7 +172,11 @@ public final class ClassFile {
                     method.code(),
                     (constant, _) -> invoked(constant)
                             .ifPresent(called -> calls.add(new Call(
-                                    caller, called.owner().replace('/', '.'), called.name(), called.descriptor()))));
+                                    caller,
+                                    called.owner().replace('/', '.'),
+                                    called.name(),
+                                    called.descriptor(),
+                                    serializableAs(constant)))));
         }
         return calls;
     }
@@ -179,11 +185,21 @@ public final class ClassFile {
         Link link = (Link) pool[constant];
         if (link.tag() == CALL_SITE) {
             CallSite site = callSite(constant);
-            return site.bootstrap().is("java/lang/invoke/LambdaMetafactory", "metafactory")
+            return site.bootstrap().owner().equals("java/lang/invoke/LambdaMetafactory")
                     ? Optional.of(member(((Link) pool[site.arguments()[1]]).second()))
                     : Optional.empty();
         }
         return link.tag() == FIELD ? Optional.empty() : Optional.of(member(constant));
+    }
+
+    private String serializableAs(int constant) {
+        if (((Link) pool[constant]).tag() != CALL_SITE) {
+            return "";
+        }
+        CallSite site = callSite(constant);
+        String type = site.descriptor()
+                .substring(site.descriptor().indexOf(')') + 2, site.descriptor().length() - 1);
+        return site.bootstrap().name().equals("altMetafactory") ? type.replace('/', '.') : "";
     }
 
     List<Method> methods() {

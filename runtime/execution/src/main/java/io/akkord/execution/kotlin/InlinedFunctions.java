@@ -38,7 +38,8 @@ public record InlinedFunctions(List<Call> calls, Set<String> declared) {
                 .toList();
         List<Call> calls = model.methods().stream()
                 .flatMap(method -> inlinedIn(method)
-                        .flatMap(name -> owners.stream().map(owner -> new Call(signature(method), owner, name, ""))))
+                        .flatMap(
+                                name -> owners.stream().map(owner -> new Call(signature(method), owner, name, "", ""))))
                 .toList();
         Set<String> declared = model.methods().stream()
                 .flatMap(method -> inlinedIn(method).filter(method.methodName()::equalsString))

@@ -52,15 +52,19 @@ public final class OperationEncoder implements ValueEncoder {
 
     private OperationEncoder(ValueCodec codec, ProgramCode program, IntSupplier version, @Nullable ValueEncoder outer) {
         ValueEncoder names = outer == null ? this : outer;
-        this.codec = codec.naming(function -> nameInValue(function, names.operation(function, Task.Kind.CALL)));
+        this.codec = codec.naming(
+                (function, impure) -> nameInValue(function, names.operation(function, Task.Kind.CALL), impure));
         this.program = program;
         this.version = version;
     }
 
     /** The bytes of a value are part of a named graph's content, so they must not depend on the cluster's version. */
-    private byte[] nameInValue(Operation function, OperationSpec named) {
+    private byte[] nameInValue(Operation function, OperationSpec named, boolean impure) {
         OperationSpec spec =
                 named.isDeclared() ? withClassFingerprint(function, LambdaSource.of(function), named.kind()) : named;
+        if (!impure) {
+            refuseSteps(function, spec, StepCalls.Use.COLLECTION);
+        }
         return LibraryCodec.nameOf(spec.withFingerprint(classFingerprint(function, spec)));
     }
 
@@ -139,8 +143,12 @@ public final class OperationEncoder implements ValueEncoder {
 
     @Override
     public void requireNoStepCall(Operation operation, OperationSpec spec) {
+        refuseSteps(operation, spec, StepCalls.Use.TASK);
+    }
+
+    private static void refuseSteps(Operation operation, OperationSpec spec, StepCalls.Use use) {
         if (spec.fingerprint() != Fingerprints.NONE || ClassFile.isOfShell(spec.className())) {
-            classOf(operation, spec.className()).ifPresent(owner -> StepCalls.refuse(operation, spec, owner));
+            classOf(operation, spec.className()).ifPresent(owner -> StepCalls.refuse(operation, spec, owner, use));
         }
     }
 

@@ -14,20 +14,39 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Refuses a pure task whose function calls a step, which would let the step be merged or repeated. Users write such lambdas, and
+ * Refuses a pure function that calls a step, which would let the step be merged or repeated. Users write such lambdas, and
  * compilers generate them for some method references.
  */
 final class StepCalls {
 
+    /** Where a pure function is used, with the words that explain a refusal there. */
+    enum Use {
+        TASK(
+                "a combinator such as reduce or flatMap, which is not an effect; give the step a task of its own with Task.call or map",
+                "its task is not an effect and could be merged or run again. Give the step a task of its own, with a method"
+                        + " reference and exactly its parameters, or call it in a task that is marked with effect()"),
+        COLLECTION(
+                "a collection or a stream, which may run it again; give the step a task of its own with Task.call, or call it"
+                        + " in a sink",
+                "it is the function of a collection or a stream, which may run it again. Give the step a task of its own with"
+                        + " Task.call, or call it in a sink");
+
+        private final String ifStep;
+        private final String ifCaller;
+
+        Use(String ifStep, String ifCaller) {
+            this.ifStep = ifStep;
+            this.ifCaller = ifCaller;
+        }
+    }
+
     private StepCalls() {}
 
     /** @param owner the class that holds the code of the operation */
-    static void refuse(Operation operation, OperationSpec spec, Class<?> owner) {
+    static void refuse(Operation operation, OperationSpec spec, Class<?> owner, Use use) {
         Optional<Declaration> itself = Declaration.of(operation).filter(declared -> !declared.isWorkflow());
         if (itself.isPresent()) {
-            throw new OperationRefusedException(
-                    "the " + itself.get() + " is the function of a combinator such as reduce"
-                            + " or flatMap, which is not an effect; give the step a task of its own with Task.call or map");
+            throw new OperationRefusedException("the " + itself.get() + " is the function of " + use.ifStep);
         }
         SerializedLambda lambda = LambdaSource.of(operation).describe(operation);
         Site function = lambda == null
@@ -41,9 +60,7 @@ final class StepCalls {
                     + (found.caller().equals(function)
                             ? " directly"
                             : " in " + found.caller().shown())
-                    + ", but its task is not an effect and could be merged or run again. Give the step a task of"
-                    + " its own, with a method reference and exactly its parameters, or call it in a task that is marked"
-                    + " with effect()" + (found.isInlined() ? ". A step must not be an inline function" : ""));
+                    + ", but " + use.ifCaller + (found.isInlined() ? ". A step must not be an inline function" : ""));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.execution.operation;
 
+import io.akkord.api.Operation;
 import io.akkord.api.internal.Declaration;
 import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.execution.bytecode.ClassFile;
@@ -76,7 +77,8 @@ final class StepSearch {
             for (ClassFile.Call call : code.apply(caller.type()).calls()) {
                 if (!call.isIn(caller.method())
                         || WITHOUT_STEPS.stream().anyMatch(call.owner()::startsWith)
-                        || names.isOfLibrary(call.owner())) {
+                        || names.isOfLibrary(call.owner())
+                        || createsOperation(call, caller.type())) {
                     continue;
                 }
                 Class<?> owner = load(call.owner(), caller.type()).orElse(null);
@@ -99,6 +101,14 @@ final class StepSearch {
             }
         }
         return Optional.empty();
+    }
+
+    /** An operation gets a task of its own, which is checked when it is submitted. */
+    private static boolean createsOperation(ClassFile.Call call, Class<?> caller) {
+        return !call.serializableAs().isEmpty()
+                && load(call.serializableAs(), caller)
+                        .map(Operation.class::isAssignableFrom)
+                        .orElse(true);
     }
 
     private static Optional<Class<?>> load(String name, Class<?> caller) {
@@ -124,6 +134,7 @@ final class StepSearch {
                     .filter(method -> !call.isInlined() || isInline(method))
                     .toList();
         } catch (LinkageError optionalDependency) {
+            Declaration.requireNoneHidden(owner, name, optionalDependency);
             return List.of();
         }
     }
@@ -132,6 +143,7 @@ final class StepSearch {
         try {
             return Declaration.of(method).filter(declaration -> !declaration.isWorkflow());
         } catch (LinkageError optionalDependencyOfASupertype) {
+            Declaration.requireNoneHidden(method.getDeclaringClass(), method.getName(), optionalDependencyOfASupertype);
             return Optional.empty();
         }
     }

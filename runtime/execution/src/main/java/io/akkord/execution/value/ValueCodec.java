@@ -1,6 +1,5 @@
 package io.akkord.execution.value;
 
-import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
@@ -69,7 +67,7 @@ public final class ValueCodec {
     /** For what was encoded by this process, of classes that it has already. */
     private final ClassFinder present;
 
-    private final @Nullable Function<Operation, byte[]> naming;
+    private final @Nullable FunctionNames naming;
     private final ProgramInstances instances;
     private final boolean writesLayouts;
     private final Converters converters;
@@ -100,10 +98,7 @@ public final class ValueCodec {
     }
 
     private ValueCodec(
-            ValueCodec base,
-            @Nullable Function<Operation, byte[]> naming,
-            int version,
-            @Nullable IntSupplier clusterVersion) {
+            ValueCodec base, @Nullable FunctionNames naming, int version, @Nullable IntSupplier clusterVersion) {
         this.instances = base.instances;
         this.converters = base.converters;
         this.clusterVersion = clusterVersion;
@@ -115,7 +110,7 @@ public final class ValueCodec {
     }
 
     /** A codec whose {@code encode} also takes a {@link io.akkord.api.Portable} that has not travelled yet. */
-    public ValueCodec naming(Function<Operation, byte[]> functions) {
+    public ValueCodec naming(FunctionNames functions) {
         return new ValueCodec(this, functions, version, clusterVersion);
     }
 

@@ -1,6 +1,5 @@
 package io.akkord.execution.value;
 
-import io.akkord.api.Operation;
 import io.akkord.api.Portable;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +54,7 @@ final class ValueWriter extends ByteWriter {
 
     private @Nullable Set<Class<?>> stateClasses;
     private @Nullable List<Object> types;
-    private @Nullable Function<Operation, byte[]> naming;
+    private @Nullable FunctionNames naming;
     private ProgramInstances refused = NamedInstances.NONE;
 
     private ValueWriter(int limit) {
@@ -234,7 +232,7 @@ final class ValueWriter extends ByteWriter {
         depth--;
     }
 
-    void nameFunctionsBy(@Nullable Function<Operation, byte[]> names) {
+    void nameFunctionsBy(@Nullable FunctionNames names) {
         naming = names;
     }
 
@@ -256,7 +254,7 @@ final class ValueWriter extends ByteWriter {
             if (naming == null) {
                 throw new Unencodable("a function can be encoded only when a graph is submitted; pass it as a literal");
             }
-            return naming.apply(unnamed);
+            return naming.of(unnamed, function.isImpure());
         });
         unsigned(name.length);
         raw(name);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Operation;
+import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
 import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.graph.ClusterVersion;
@@ -22,6 +23,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -335,6 +338,42 @@ class FingerprintsTest {
         new OperationEncoder(build.codec()).requireNoStepCall(order, spec);
 
         assertThat(build.resolver().resolve(spec).invoke(new Object[0])).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Bank::charge", "() -> Bank.charge()"})
+    void aStepIsNotTakenForAnOrdinaryMethodBecauseItsClassNamesAMissingClass(String function) throws Throwable {
+        Build build = build(Map.of(0, """
+                static class Extra {}
+                static class Bank {
+                    static void use(Extra extra) {}
+                    @Step("charge") static Object charge() { return 1; }
+                }
+                public static Operation0<Object> order() { return %s; }""".formatted(function)));
+        Files.delete(Path.of(build.loader().getURLs()[0].toURI()).resolve("Shop$Extra.class"));
+        Operation order =
+                (Operation) build.loader().loadClass("Shop").getMethod("order").invoke(null);
+
+        assertThatThrownBy(() -> new OperationEncoder(build.codec()).requireNoStepCall(order, build.spec("order")))
+                .isInstanceOf(OperationRefusedException.class)
+                .hasMessageContainingAll("Shop$Bank.charge", "Shop$Extra");
+    }
+
+    @Test
+    void theClassOfADeletedJarDoesNotCountAsOneWithoutAFile() throws Throwable {
+        Path classes = Path.of(build(Map.of()).loader().getURLs()[0].toURI());
+        Path jar = directory.resolve("shop.jar");
+        try (FileSystem archive = FileSystems.newFileSystem(jar, Map.of("create", true))) {
+            Files.copy(classes.resolve("Shop.class"), archive.getPath("Shop.class"));
+        }
+        try (FailingLoader loader = new FailingLoader(jar)) {
+            Class<?> shop = loader.loadClass("Shop");
+            Files.delete(jar);
+
+            assertThatThrownBy(() -> Fingerprints.of(shop))
+                    .isInstanceOf(UnreadableClassError.class)
+                    .hasMessageContaining("shop.jar");
+        }
     }
 
     private Build transfer(String body) throws IOException {

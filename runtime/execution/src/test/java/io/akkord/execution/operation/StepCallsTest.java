@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Operation1;
 import io.akkord.api.OperationRefusedException;
+import io.akkord.api.Portable;
 import io.akkord.api.Session;
 import io.akkord.api.Step;
 import io.akkord.api.Task;
 import io.akkord.execution.inline.InlineSession;
+import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
@@ -75,6 +80,8 @@ class StepCallsTest {
 
     record Subscription() implements Chargeable {}
 
+    interface Deferred extends Supplier<String>, Serializable {}
+
     private final Session session = new InlineSession(StepCallsTest.class.getClassLoader());
 
     @AfterEach
@@ -119,6 +126,7 @@ class StepCallsTest {
                         "a nested reference",
                         Task.call(() ->
                                 Optional.of("tea").map(StepCallsTest::charge).orElseThrow())),
+                Named.of("a serializable lambda", Task.call(() -> ((Deferred) () -> charge("tea")).get())),
                 Named.of("the body of an enum constant", Task.call(Payment.CARD, "tea")),
                 Named.of("a default method", Task.call(new Subscription(), "tea")),
                 Named.of("a record", Task.call(new Charging(), "tea")),
@@ -195,6 +203,32 @@ class StepCallsTest {
 
         assertThatThrownBy(() -> session.compute(Task.reduce(List.of(pure.effect(), pure), 2, String::concat)))
                 .isInstanceOf(OperationRefusedException.class);
+    }
+
+    static Stream<Named<Operation1<String, String>>> functionsThatReachAStep() {
+        return Stream.of(
+                Named.of("a step", StepCallsTest::charge),
+                Named.of("a lambda", item -> chargeInPassing(item.strip())),
+                Named.of("a record", new Charging()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("functionsThatReachAStep")
+    void aFunctionInAValueMayReachAStepOnlyIfItIsImpure(Operation1<String, String> function) {
+        Portable<Operation1<String, String>> pure = Portable.of(function);
+
+        assertThatThrownBy(() -> session.compute(Task.call(Objects::nonNull, pure)))
+                .isInstanceOf(OperationRefusedException.class)
+                .hasMessageContainingAll("step \"direct-charge\"", "a collection or a stream");
+        assertThat(session.compute(Task.call(Objects::nonNull, pure.impure()))).isTrue();
+    }
+
+    @Test
+    void theMethodOfAnEntityMayCallAStep() {
+        String answer =
+                session.entity("cart", () -> new ArrayList<>(List.of("tea"))).call(cart -> charge(cart.getFirst()));
+
+        assertThat(answer).isEqualTo("charged tea");
     }
 
     @Test

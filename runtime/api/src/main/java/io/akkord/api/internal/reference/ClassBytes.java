@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.net.URLConnection;
-import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +24,6 @@ public final class ClassBytes {
         String file = name.replace('.', '/') + ".class";
         try (InputStream in = open(loader, file)) {
             return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
-        } catch (NoSuchFileException deletedJar) {
-            return Optional.empty();
         } catch (IOException e) {
             throw new UnreadableClassError(loader, name, e);
         }

@@ -49,7 +49,7 @@ public interface Sink<T> {
      * @param effect receives the batch's token and a copy of its records; the result is ignored
      */
     static <T> Sink<T> calling(Operation2<String, List<T>, ?> effect) {
-        return new Calling<>(Portable.of(effect));
+        return new Calling<>(Portable.<Operation2<String, List<T>, ?>>of(effect).impure());
     }
 
     /**
