@@ -8,12 +8,13 @@ import io.akkord.api.TaskOptions;
 import io.akkord.api.Workflow;
 import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.api.internal.reference.KotlinAdapters;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -107,22 +108,22 @@ public record Declaration(boolean isWorkflow, String name) {
     }
 
     /**
-     * Refuses a method that may be declared although reflection cannot show it, because another method of its class or of a
+     * Refuses a declared method whose annotation reflection cannot show, because another method of its class or of a
      * supertype names a missing type.
      *
      * @param cause what reflection has thrown
      */
     public static void requireNoneHidden(Class<?> type, String method, LinkageError cause) {
-        String file = ClassBytes.of(type.getClassLoader(), type.getName())
-                .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))
-                .orElse("");
-        boolean declares =
-                file.contains(Step.class.descriptorString()) || file.contains(Workflow.class.descriptorString());
-        boolean isGenerated = method.contains("$") || method.startsWith("<");
-        // The constant pool has the length of a name in front of it.
-        if (declares && !isGenerated && file.contains((char) method.length() + method)) {
-            throw new OperationRefusedException("Akkord cannot tell whether " + type.getName() + "." + method
-                    + " is a step or a workflow, because Java cannot list the methods of its class (" + cause
+        boolean isDeclared = ClassBytes.of(type.getClassLoader(), type.getName()).stream()
+                .flatMap(file -> ClassFile.of().parse(file).methods().stream())
+                .filter(each -> each.methodName().equalsString(method))
+                .flatMap(each -> each.findAttribute(Attributes.runtimeVisibleAnnotations()).stream())
+                .flatMap(attribute -> attribute.annotations().stream())
+                .anyMatch(annotation -> annotation.className().equalsString(Step.class.descriptorString())
+                        || annotation.className().equalsString(Workflow.class.descriptorString()));
+        if (isDeclared) {
+            throw new OperationRefusedException(type.getName() + "." + method
+                    + " is a step or a workflow, but Java cannot list the methods of its class (" + cause
                     + "); add the missing class to the class path, or move the methods that name it to another class");
         }
         parentsOf(type).forEach(parent -> requireNoneHidden(parent, method, cause));

@@ -73,7 +73,7 @@ class StepsInCollectionsTest {
 
         assertThatThrownBy(() -> items.map(item -> charge(receipt, item)).start("orders", charging, options))
                 .isInstanceOf(OperationRefusedException.class)
-                .hasMessageContainingAll("calls the step \"charge\"", "in a sink");
+                .hasMessageContainingAll("calls the step \"charge\"", "in Sink.calling");
         assertThat(Path.of(receipt)).doesNotExist();
 
         items.start("orders", charging, options).await();

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -113,9 +114,19 @@ final class ProgramLoader extends URLClassLoader {
             return null;
         }
         try {
-            return ClassBytes.openUncached(resource);
-        } catch (IOException unreadable) {
+            return open(resource);
+        } catch (IOException | MissingProgramException unreadable) {
             return null;
+        }
+    }
+
+    /** Copies the jars again if one was deleted from the cache while the program was loaded. */
+    private InputStream open(URL resource) throws IOException {
+        try {
+            return ClassBytes.openUncached(resource);
+        } catch (NoSuchFileException deleted) {
+            jars();
+            return ClassBytes.openUncached(resource);
         }
     }
 

@@ -27,9 +27,9 @@ final class StepCalls {
                         + " reference and exactly its parameters, or call it in a task that is marked with effect()"),
         COLLECTION(
                 "a collection or a stream, which may run it again; give the step a task of its own with Task.call, or call it"
-                        + " in a sink",
+                        + " in Sink.calling",
                 "it is the function of a collection or a stream, which may run it again. Give the step a task of its own with"
-                        + " Task.call, or call it in a sink");
+                        + " Task.call, or call it in Sink.calling");
 
         private final String ifStep;
         private final String ifCaller;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.cfg.PackageVersion;
 import io.akkord.api.Task;
+import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
@@ -71,6 +72,17 @@ class WorkerCodeTest {
         }
 
         assertThatThrownBy(resource::openStream).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void aJarThatIsDeletedFromTheCacheOfARunningWorkerIsCopiedAgain() throws Exception {
+        URLClassLoader loader = (URLClassLoader) ((SentCode) worker().of(sent(compiled(2)))).loader();
+        loader.loadClass("Steps");
+        for (URL jar : loader.getURLs()) {
+            Files.delete(Path.of(jar.toURI()));
+        }
+
+        assertThat(ClassBytes.of(loader, "Steps")).isPresent();
     }
 
     @Test

@@ -327,7 +327,7 @@ class FingerprintsTest {
     void aPureTaskMayCallAHelperWhoseSuperclassNamesAMissingClass() throws Throwable {
         Build build = build(Map.of(0, """
                 static class Extra {}
-                static class Base { void use(Extra extra) {} }
+                static class Base { void use(Extra extra) {} @Step("other") void other() { ((Helper) this).count(); } }
                 static class Helper extends Base { int count() { return 1; } }
                 public static Operation0<Object> order() { return () -> new Helper().count(); }"""));
         Files.delete(Path.of(build.loader().getURLs()[0].toURI()).resolve("Shop$Extra.class"));

@@ -78,13 +78,7 @@ public final class KotlinAdapters {
                 .noneMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"))) {
             return Optional.empty();
         }
-        Optional<byte[]> bytes = ClassBytes.of(host.getClassLoader(), lambda.getImplClass());
-        if (bytes.isEmpty() && host.getResource("/" + lambda.getImplClass() + ".class") != null) {
-            throw new OperationRefusedException(
-                    "the jar of " + host.getName()
-                            + " was deleted while the program ran, so its function references cannot be read; restart the program");
-        }
-        return bytes.stream()
+        return ClassBytes.of(host.getClassLoader(), lambda.getImplClass()).stream()
                 .flatMap(file -> ClassFile.of().parse(file).methods().stream())
                 .filter(method -> method.methodName().equalsString(lambda.getImplMethodName())
                         && method.methodType().equalsString(lambda.getImplMethodSignature()))

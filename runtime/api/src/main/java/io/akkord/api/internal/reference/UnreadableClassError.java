@@ -1,6 +1,7 @@
 package io.akkord.api.internal.reference;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 
 /**
  * A class file exists, but cannot be read now. On a worker, the task that needs it waits. This is not an exception, which a
@@ -13,7 +14,12 @@ public final class UnreadableClassError extends Error {
     private final String name;
 
     UnreadableClassError(ClassLoader loader, String name, IOException cause) {
-        super("the file of class " + name + " cannot be read: " + cause, cause);
+        super(
+                "the file of class " + name + " cannot be read: " + cause
+                        + (cause instanceof NoSuchFileException
+                                ? "; if its jar was deleted for good, restart the program"
+                                : ""),
+                cause);
         this.loader = loader;
         this.name = name;
     }
