@@ -1,5 +1,6 @@
 package io.akkord.execution.value;
 
+import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
@@ -107,6 +108,14 @@ public final class ValueCodec {
         this.classes = base.classes;
         this.present = base.present;
         this.naming = naming;
+    }
+
+    /** Encodes the functions that values contain in a {@link io.akkord.api.Portable}. */
+    @FunctionalInterface
+    public interface FunctionNames {
+
+        /** @throws OperationRefusedException if the function cannot be sent, or if it is pure and calls a step */
+        byte[] of(Operation function, boolean impure);
     }
 
     /** A codec whose {@code encode} also takes a {@link io.akkord.api.Portable} that has not travelled yet. */

@@ -54,7 +54,7 @@ final class ValueWriter extends ByteWriter {
 
     private @Nullable Set<Class<?>> stateClasses;
     private @Nullable List<Object> types;
-    private @Nullable FunctionNames naming;
+    private ValueCodec.@Nullable FunctionNames naming;
     private ProgramInstances refused = NamedInstances.NONE;
 
     private ValueWriter(int limit) {
@@ -232,7 +232,7 @@ final class ValueWriter extends ByteWriter {
         depth--;
     }
 
-    void nameFunctionsBy(@Nullable FunctionNames names) {
+    void nameFunctionsBy(ValueCodec.@Nullable FunctionNames names) {
         naming = names;
     }
 
