@@ -99,7 +99,8 @@ public record Declaration(boolean isWorkflow, String name) {
             try {
                 return find(owner, lambda.getImplMethodName(), lambda.getImplMethodSignature());
             } catch (LinkageError optionalDependency) {
-                requireNoneHidden(owner, lambda.getImplMethodName(), optionalDependency);
+                requireNoneHidden(
+                        owner, lambda.getImplMethodName(), lambda.getImplMethodSignature(), optionalDependency);
                 return Optional.empty();
             }
         } catch (ReflectiveOperationException | InaccessibleObjectException | LinkageError notAMethod) {
@@ -111,12 +112,16 @@ public record Declaration(boolean isWorkflow, String name) {
      * Refuses a declared method whose annotation reflection cannot show, because another method of its class or of a
      * supertype names a missing type.
      *
+     * @param descriptor the descriptor of the method, or an empty string for any method with this name
      * @param cause what reflection has thrown
      */
-    public static void requireNoneHidden(Class<?> type, String method, LinkageError cause) {
+    public static void requireNoneHidden(Class<?> type, String method, String descriptor, LinkageError cause) {
+        // An overriding method may have another return type.
+        String parameters = descriptor.substring(0, descriptor.indexOf(')') + 1);
         boolean isDeclared = ClassBytes.of(type.getClassLoader(), type.getName()).stream()
                 .flatMap(file -> ClassFile.of().parse(file).methods().stream())
-                .filter(each -> each.methodName().equalsString(method))
+                .filter(each -> each.methodName().equalsString(method)
+                        && each.methodType().stringValue().startsWith(parameters))
                 .flatMap(each -> each.findAttribute(Attributes.runtimeVisibleAnnotations()).stream())
                 .flatMap(attribute -> attribute.annotations().stream())
                 .anyMatch(annotation -> annotation.className().equalsString(Step.class.descriptorString())
@@ -126,17 +131,20 @@ public record Declaration(boolean isWorkflow, String name) {
                     + " is a step or a workflow, but Java cannot list the methods of its class (" + cause
                     + "); add the missing class to the class path, or move the methods that name it to another class");
         }
-        parentsOf(type).forEach(parent -> requireNoneHidden(parent, method, cause));
+        parentsOf(type).forEach(parent -> requireNoneHidden(parent, method, descriptor, cause));
     }
 
     /** Returns the method of a class or its supertypes that has this name and descriptor. */
     public static Optional<Method> find(Class<?> owner, String name, String descriptor) {
         return methodsOf(owner)
-                .filter(method -> method.getName().equals(name)
-                        && MethodType.methodType(method.getReturnType(), method.getParameterTypes())
-                                .toMethodDescriptorString()
-                                .equals(descriptor))
+                .filter(method ->
+                        method.getName().equals(name) && descriptorOf(method).equals(descriptor))
                 .findFirst();
+    }
+
+    public static String descriptorOf(Method method) {
+        return MethodType.methodType(method.getReturnType(), method.getParameterTypes())
+                .toMethodDescriptorString();
     }
 
     /** Returns the methods of a class, and then those of its supertypes outside of the JDK. */

@@ -57,8 +57,7 @@ public final class DeclaredMethods {
                 OperationSpec.Kind.CALL,
                 method.getDeclaringClass().getName(),
                 method.getName(),
-                MethodType.methodType(method.getReturnType(), method.getParameterTypes())
-                        .toMethodDescriptorString(),
+                Declaration.descriptorOf(method),
                 isStatic ? MethodHandleInfo.REF_invokeStatic : MethodHandleInfo.REF_invokeVirtual,
                 needsInstance ? onlyInstance(declared, method) : isStatic ? new byte[0] : declared.captured(),
                 Fingerprints.NONE,

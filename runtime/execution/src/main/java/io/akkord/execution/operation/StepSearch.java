@@ -10,6 +10,7 @@ import io.akkord.execution.naming.StableNames;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,9 +25,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Searches bytecode for a step that a method calls, either itself or through other methods of its program. The program consists
- * of the classes in one root package, such as {@code com.example}, so that the search does not read whole libraries. It follows
- * the methods that the instructions name, and not those that override them. Thread-safe.
+ * Searches bytecode for a step that a method calls, either itself or through other methods. It follows all calls within the
+ * method's root package, such as {@code com.example}, but only a few outside, so that it does not read whole libraries. It follows
+ * the methods that the instructions name, and not those that override them. {@link #from} is thread-safe.
  */
 final class StepSearch {
 
@@ -44,7 +45,17 @@ final class StepSearch {
     /** @param inline the names of the inline functions that the class declares */
     private record Code(List<ClassFile.Call> calls, Set<String> inline, Map<String, Optional<Found>> results) {}
 
-    private static final List<String> WITHOUT_STEPS = List.of("java.", "kotlin.", "scala.", "io.akkord.api.", "[");
+    /** @param depth the number of successive calls outside the root package that lead to the method */
+    private record Visit(Site site, int depth) {}
+
+    private record Creation(Visit creator, ClassFile.Call call, Class<?> type) {}
+
+    private static final int MOST_FOREIGN_CALLS = 3;
+    private static final String API = "io.akkord.api.";
+    private static final List<String> WITHOUT_STEPS = List.of("java.", "kotlin.", "scala.", API, "[");
+    private static final Set<String> OPERATION_METHODS = Set.of("apply", "run");
+    private static final Pattern OPERATION_PARAMETER =
+            Pattern.compile("Lio/akkord/api/(Operation|Procedure)\\d?;.*\\)");
 
     /** Unrelated projects share some domains, whose root packages therefore have three names. */
     private static final Pattern ROOT_PACKAGE = Pattern.compile(
@@ -57,64 +68,118 @@ final class StepSearch {
         }
     };
 
-    private StepSearch() {}
+    private final Function<Class<?>, Code> code;
+    private final StableNames names;
+    private final String root;
+    private final Set<Visit> seen = new HashSet<>();
+    private final Queue<Visit> open = new ArrayDeque<>();
+
+    /** The operations that methods create without giving any to Akkord. */
+    private final List<Creation> created = new ArrayList<>();
+
+    /** The types of the operations that methods apply themselves. */
+    private final Set<Class<?>> applied = new HashSet<>();
+
+    private StepSearch(Site start, Function<Class<?>, Code> code) {
+        this.code = code;
+        this.names = new StableNames(start.type().getClassLoader());
+        this.root = rootOf(start.type());
+        add(new Visit(start, 0));
+    }
 
     static Optional<Found> from(Site start) {
         if (ClassFile.isOfShell(start.type().getName())) {
             // The shell redefines its classes in place.
             Map<Class<?>, Code> current = new HashMap<>();
-            return search(start, type -> current.computeIfAbsent(type, StepSearch::read));
+            return new StepSearch(start, type -> current.computeIfAbsent(type, StepSearch::read)).search();
         }
-        return KNOWN.get(start.type()).results().computeIfAbsent(start.method(), _ -> search(start, KNOWN::get));
+        return KNOWN.get(start.type())
+                .results()
+                .computeIfAbsent(start.method(), _ -> new StepSearch(start, KNOWN::get).search());
     }
 
-    private static Optional<Found> search(Site start, Function<Class<?>, Code> code) {
-        StableNames names = new StableNames(start.type().getClassLoader());
-        Set<Site> seen = new HashSet<>(Set.of(start));
-        Queue<Site> open = new ArrayDeque<>(seen);
-        while (!open.isEmpty()) {
-            Site caller = open.remove();
-            for (ClassFile.Call call : code.apply(caller.type()).calls()) {
-                if (!call.isIn(caller.method())
-                        || WITHOUT_STEPS.stream().anyMatch(call.owner()::startsWith)
-                        || names.isOfLibrary(call.owner())
-                        || createsOperation(call, caller.type())) {
-                    continue;
+    private Optional<Found> search() {
+        Optional<Found> found = Optional.empty();
+        while (found.isEmpty() && !open.isEmpty()) {
+            found = visit(open.remove()).or(this::followAppliedOperations);
+        }
+        return found;
+    }
+
+    private void add(Visit visit) {
+        if (visit.depth() <= MOST_FOREIGN_CALLS && seen.add(visit)) {
+            open.add(visit);
+        }
+    }
+
+    private Optional<Found> visit(Visit caller) {
+        Class<?> type = caller.site().type();
+        List<ClassFile.Call> calls = code.apply(type).calls().stream()
+                .filter(call -> call.isIn(caller.site().method()))
+                .toList();
+        for (ClassFile.Call call : calls) {
+            if (call.serializableAs().isEmpty() && OPERATION_METHODS.contains(call.name())) {
+                load(call.owner(), type)
+                        .filter(Operation.class::isAssignableFrom)
+                        .ifPresent(applied::add);
+            }
+            Class<?> function = call.serializableAs().isEmpty()
+                    ? Object.class
+                    : load(call.serializableAs(), type).orElse(Operation.class);
+            if (!Operation.class.isAssignableFrom(function)) {
+                Optional<Found> found = follow(caller, call);
+                if (found.isPresent()) {
+                    return found;
                 }
-                Class<?> owner = load(call.owner(), caller.type()).orElse(null);
-                if (owner == null) {
-                    continue;
-                }
-                List<Method> called = resolve(owner, call);
-                Optional<Declaration> declared = called.stream()
-                        .flatMap(method -> stepOf(method).stream())
-                        .findFirst();
-                if (declared.isPresent()) {
-                    return Optional.of(new Found(declared.get(), caller, call.isInlined()));
-                }
-                Site next = new Site(
-                        called.isEmpty() ? owner : called.getFirst().getDeclaringClass(),
-                        call.name() + call.descriptor());
-                if (!call.isInlined() && rootOf(next.type()).equals(rootOf(start.type())) && seen.add(next)) {
-                    open.add(next);
-                }
+            } else if (calls.stream().noneMatch(this::givesOperationToAkkord)) {
+                created.add(new Creation(caller, call, function));
             }
         }
         return Optional.empty();
     }
 
-    /** An operation gets a task of its own, which is checked when it is submitted. */
-    private static boolean createsOperation(ClassFile.Call call, Class<?> caller) {
-        return !call.serializableAs().isEmpty()
-                && load(call.serializableAs(), caller)
-                        .map(Operation.class::isAssignableFrom)
-                        .orElse(true);
+    /** Such an operation is checked when its own task is submitted. */
+    private boolean givesOperationToAkkord(ClassFile.Call call) {
+        return (call.owner().startsWith(API) || names.isOfLibrary(call.owner()))
+                && OPERATION_PARAMETER.matcher(call.descriptor()).find();
+    }
+
+    /** The search does not trace values, so it assumes that an operation runs in place if one of its type does. */
+    private Optional<Found> followAppliedOperations() {
+        List<Creation> running = created.stream()
+                .filter(creation -> applied.stream().anyMatch(type -> type.isAssignableFrom(creation.type())))
+                .toList();
+        created.removeAll(running);
+        return running.stream()
+                .flatMap(creation -> follow(creation.creator(), creation.call()).stream())
+                .findFirst();
+    }
+
+    private Optional<Found> follow(Visit caller, ClassFile.Call call) {
+        if (WITHOUT_STEPS.stream().anyMatch(call.owner()::startsWith) || names.isOfLibrary(call.owner())) {
+            return Optional.empty();
+        }
+        Class<?> owner = load(call.owner(), caller.site().type()).orElse(null);
+        if (owner == null) {
+            return Optional.empty();
+        }
+        List<Method> called = resolve(owner, call);
+        if (!call.isInlined()) {
+            Class<?> declaring = called.isEmpty() ? owner : called.getFirst().getDeclaringClass();
+            add(new Visit(
+                    new Site(declaring, call.name() + call.descriptor()),
+                    rootOf(declaring).equals(root) ? 0 : caller.depth() + 1));
+        }
+        return called.stream()
+                .flatMap(method -> stepOf(method).stream())
+                .findFirst()
+                .map(step -> new Found(step, caller.site(), call.isInlined()));
     }
 
     private static Optional<Class<?>> load(String name, Class<?> caller) {
         try {
             return Optional.of(ClassBytes.load(caller.getClassLoader(), name));
-        } catch (ClassNotFoundException | LinkageError onlyOnWorkers) {
+        } catch (ClassNotFoundException | LinkageError | SecurityException onlyOnWorkers) {
             return Optional.empty();
         }
     }
@@ -125,8 +190,9 @@ final class StepSearch {
      */
     private static List<Method> resolve(Class<?> owner, ClassFile.Call call) {
         String name = KotlinClasses.functionBehind(call.name());
+        boolean isExact = name.equals(call.name()) && !call.isInlined();
         try {
-            if (name.equals(call.name()) && !call.isInlined()) {
+            if (isExact) {
                 return Declaration.find(owner, name, call.descriptor()).stream().toList();
             }
             return Declaration.methodsOf(owner)
@@ -134,7 +200,7 @@ final class StepSearch {
                     .filter(method -> !call.isInlined() || isInline(method))
                     .toList();
         } catch (LinkageError optionalDependency) {
-            Declaration.requireNoneHidden(owner, name, optionalDependency);
+            Declaration.requireNoneHidden(owner, name, isExact ? call.descriptor() : "", optionalDependency);
             return List.of();
         }
     }
@@ -143,7 +209,11 @@ final class StepSearch {
         try {
             return Declaration.of(method).filter(declaration -> !declaration.isWorkflow());
         } catch (LinkageError optionalDependencyOfASupertype) {
-            Declaration.requireNoneHidden(method.getDeclaringClass(), method.getName(), optionalDependencyOfASupertype);
+            Declaration.requireNoneHidden(
+                    method.getDeclaringClass(),
+                    method.getName(),
+                    Declaration.descriptorOf(method),
+                    optionalDependencyOfASupertype);
             return Optional.empty();
         }
     }

@@ -136,6 +136,15 @@ class FingerprintsTest {
                     public static int pay() { return charge(); }
                 }
                 """);
+        Path library = Files.writeString(classes.resolve("Billing.java"), """
+                package org.acme;
+                public class Billing {
+                    public static int pay() { return prepare(); }
+                    private static int prepare() { return send(); }
+                    private static int send() { return bill(); }
+                    @io.akkord.api.Step("bill") static int bill() { return 1; }
+                }
+                """);
         String api =
                 Task.class.getProtectionDomain().getCodeSource().getLocation().getPath();
         assertThat(ToolProvider.getSystemJavaCompiler()
@@ -149,7 +158,8 @@ class FingerprintsTest {
                                 "-d",
                                 classes.toString(),
                                 source.toString(),
-                                bank.toString()))
+                                bank.toString(),
+                                library.toString()))
                 .isZero();
         FailingLoader loader = new FailingLoader(classes);
         ValueCodec codec = new ValueCodec(AllowList.everything(), loader);
@@ -327,7 +337,7 @@ class FingerprintsTest {
     void aPureTaskMayCallAHelperWhoseSuperclassNamesAMissingClass() throws Throwable {
         Build build = build(Map.of(0, """
                 static class Extra {}
-                static class Base { void use(Extra extra) {} @Step("other") void other() { ((Helper) this).count(); } }
+                static class Base { void use(Extra extra) {} @Step("count") void count(int times) {} }
                 static class Helper extends Base { int count() { return 1; } }
                 public static Operation0<Object> order() { return () -> new Helper().count(); }"""));
         Files.delete(Path.of(build.loader().getURLs()[0].toURI()).resolve("Shop$Extra.class"));
@@ -357,6 +367,18 @@ class FingerprintsTest {
         assertThatThrownBy(() -> new OperationEncoder(build.codec()).requireNoStepCall(order, build.spec("order")))
                 .isInstanceOf(OperationRefusedException.class)
                 .hasMessageContainingAll("Shop$Bank.charge", "Shop$Extra");
+    }
+
+    @Test
+    void aStepIsFoundBehindTheHelpersOfAnotherRootPackage() throws Throwable {
+        Build build =
+                build(Map.of(0, "public static Operation0<Object> order() { return () -> org.acme.Billing.pay(); }"));
+        Operation order =
+                (Operation) build.loader().loadClass("Shop").getMethod("order").invoke(null);
+
+        assertThatThrownBy(() -> new OperationEncoder(build.codec()).requireNoStepCall(order, build.spec("order")))
+                .isInstanceOf(OperationRefusedException.class)
+                .hasMessageContainingAll("step \"bill\"", "Billing.send");
     }
 
     @Test

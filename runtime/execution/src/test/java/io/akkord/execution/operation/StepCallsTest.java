@@ -3,9 +3,11 @@ package io.akkord.execution.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.Operation0;
 import io.akkord.api.Operation1;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Portable;
+import io.akkord.api.Procedure0;
 import io.akkord.api.Session;
 import io.akkord.api.Step;
 import io.akkord.api.Task;
@@ -107,6 +109,20 @@ class StepCallsTest {
         return charge(item);
     }
 
+    static <T> T retry(Operation0<T> action) throws Exception {
+        try {
+            return action.apply();
+        } catch (IllegalStateException _) {
+            return action.apply();
+        }
+    }
+
+    static String chargeWithoutResult() throws Exception {
+        Procedure0 charging = () -> charge("tea");
+        charging.run();
+        return "charged tea";
+    }
+
     static Stream<Named<Task<String>>> tasksThatCallAStep() {
         return Stream.of(
                 Named.of("a lambda", Task.call(() -> charge("tea"))),
@@ -127,6 +143,9 @@ class StepCallsTest {
                         Task.call(() ->
                                 Optional.of("tea").map(StepCallsTest::charge).orElseThrow())),
                 Named.of("a serializable lambda", Task.call(() -> ((Deferred) () -> charge("tea")).get())),
+                Named.of("an operation that a helper applies", Task.call(() -> retry(() -> charge("tea")))),
+                Named.of("nested operations", Task.call(() -> retry(() -> retry(() -> chargeInPassing("tea"))))),
+                Named.of("a procedure that runs in place", Task.call(StepCallsTest::chargeWithoutResult)),
                 Named.of("the body of an enum constant", Task.call(Payment.CARD, "tea")),
                 Named.of("a default method", Task.call(new Subscription(), "tea")),
                 Named.of("a record", Task.call(new Charging(), "tea")),
@@ -157,6 +176,24 @@ class StepCallsTest {
         Task<String> task = Task.literal(" tea").flatMap(item -> charging(item.strip()));
 
         assertThat(session.compute(task)).isEqualTo("charged tea");
+    }
+
+    static Task<String> taskOf(Operation1<String, String> step, String item) {
+        return Task.call(step, item);
+    }
+
+    @Test
+    void aFunctionThatAppliesOperationsMayAlsoBuildTheTaskOfAStep() {
+        Task<String> tea = Task.literal(" tea");
+
+        assertThat(List.of(
+                        tea.flatMap(item -> retry(() -> charging(item.strip()))),
+                        tea.flatMap(item -> taskOf(StepCallsTest::charge, retry(item::strip))),
+                        tea.flatMap(item -> Task.call(() -> charge("tea"))
+                                .effect()
+                                .map(retry(() -> (Operation1<String, String>) String::strip)))))
+                .extracting(task -> session.compute(task))
+                .containsOnly("charged tea");
     }
 
     static Stream<Named<Task<String>>> combinatorsThatCallAStep() {
