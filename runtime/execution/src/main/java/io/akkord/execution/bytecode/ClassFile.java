@@ -61,6 +61,10 @@ public final class ClassFile {
         boolean is(String otherOwner, String otherName) {
             return owner.equals(otherOwner) && name.equals(otherName);
         }
+
+        Call calledBy(String caller, String serializableAs) {
+            return new Call(caller, owner.replace('/', '.'), name, descriptor, serializableAs);
+        }
     }
 
     /** What an {@code invokedynamic} refers to. The arguments are constants of the pool. */
@@ -168,38 +172,26 @@ public final class ClassFile {
         List<Call> calls = new ArrayList<>();
         for (Method method : methods) {
             String caller = method.name() + method.descriptor();
-            Instructions.forEachMember(
-                    method.code(),
-                    (constant, _) -> invoked(constant)
-                            .ifPresent(called -> calls.add(new Call(
-                                    caller,
-                                    called.owner().replace('/', '.'),
-                                    called.name(),
-                                    called.descriptor(),
-                                    serializableAs(constant)))));
+            Instructions.forEachMember(method.code(), (constant, _) -> {
+                switch (((Link) pool[constant]).tag()) {
+                    case FIELD -> {}
+                    case CALL_SITE -> call(caller, callSite(constant)).ifPresent(calls::add);
+                    default -> calls.add(member(constant).calledBy(caller, ""));
+                }
+            });
         }
         return calls;
     }
 
-    private Optional<Member> invoked(int constant) {
-        Link link = (Link) pool[constant];
-        if (link.tag() == CALL_SITE) {
-            CallSite site = callSite(constant);
-            return site.bootstrap().owner().equals("java/lang/invoke/LambdaMetafactory")
-                    ? Optional.of(member(((Link) pool[site.arguments()[1]]).second()))
-                    : Optional.empty();
+    /** The call that stands for a lambda or a method reference; empty for any other call site. */
+    Optional<Call> call(String caller, CallSite site) {
+        if (!site.bootstrap().owner().equals("java/lang/invoke/LambdaMetafactory")) {
+            return Optional.empty();
         }
-        return link.tag() == FIELD ? Optional.empty() : Optional.of(member(constant));
-    }
-
-    private String serializableAs(int constant) {
-        if (((Link) pool[constant]).tag() != CALL_SITE) {
-            return "";
-        }
-        CallSite site = callSite(constant);
         String type = site.descriptor()
                 .substring(site.descriptor().indexOf(')') + 2, site.descriptor().length() - 1);
-        return site.bootstrap().name().equals("altMetafactory") ? type.replace('/', '.') : "";
+        return Optional.of(member(((Link) pool[site.arguments()[1]]).second())
+                .calledBy(caller, site.bootstrap().name().equals("altMetafactory") ? type.replace('/', '.') : ""));
     }
 
     List<Method> methods() {

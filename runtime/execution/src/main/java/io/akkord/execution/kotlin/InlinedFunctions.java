@@ -24,8 +24,9 @@ public record InlinedFunctions(List<Call> calls, Set<String> declared) {
     private static final String MARKER = "$i$f$";
     private static final Pattern COPIED_CLASS = Pattern.compile("(?m)^\\+ \\d+ .+\\R(.+)$");
 
-    public static InlinedFunctions in(Class<?> type, byte[] file) {
-        if (!KotlinClasses.isKotlin(type)) {
+    public static InlinedFunctions in(byte[] file) {
+        // Reflection would initialize the enums in the annotations of the class.
+        if (!new String(file, StandardCharsets.ISO_8859_1).contains("Lkotlin/Metadata;")) {
             return new InlinedFunctions(List.of(), Set.of());
         }
         ClassModel model = ClassFile.of().parse(file);

@@ -4,13 +4,13 @@ import io.akkord.api.Operation;
 import io.akkord.api.internal.Declaration;
 import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.execution.bytecode.ClassFile;
+import io.akkord.execution.bytecode.Handover;
 import io.akkord.execution.kotlin.InlinedFunctions;
 import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,19 +43,20 @@ final class StepSearch {
     }
 
     /** @param inline the names of the inline functions that the class declares */
-    private record Code(List<ClassFile.Call> calls, Set<String> inline, Map<String, Optional<Found>> results) {}
+    private record Code(
+            Optional<ClassFile> file,
+            List<ClassFile.Call> calls,
+            Set<String> inline,
+            Map<String, Optional<Found>> results) {}
 
     /** @param depth the number of successive calls outside the root package that lead to the method */
     private record Visit(Site site, int depth) {}
 
-    private record Creation(Visit creator, ClassFile.Call call, Class<?> type) {}
+    private record Callee(Visit visit, List<Method> methods) {}
 
     private static final int MOST_FOREIGN_CALLS = 3;
-    private static final String API = "io.akkord.api.";
-    private static final List<String> WITHOUT_STEPS = List.of("java.", "kotlin.", "scala.", API, "[");
+    private static final List<String> WITHOUT_STEPS = List.of("java.", "kotlin.", "scala.", "io.akkord.api.", "[");
     private static final Set<String> OPERATION_METHODS = Set.of("apply", "run");
-    private static final Pattern OPERATION_PARAMETER =
-            Pattern.compile("Lio/akkord/api/(Operation|Procedure)\\d?;.*\\)");
 
     /** Unrelated projects share some domains, whose root packages therefore have three names. */
     private static final Pattern ROOT_PACKAGE = Pattern.compile(
@@ -71,20 +72,15 @@ final class StepSearch {
     private final Function<Class<?>, Code> code;
     private final StableNames names;
     private final String root;
-    private final Set<Visit> seen = new HashSet<>();
+    private final Map<Site, Integer> depths = new HashMap<>();
     private final Queue<Visit> open = new ArrayDeque<>();
-
-    /** The operations that methods create without giving any to Akkord. */
-    private final List<Creation> created = new ArrayList<>();
-
-    /** The types of the operations that methods apply themselves. */
-    private final Set<Class<?>> applied = new HashSet<>();
 
     private StepSearch(Site start, Function<Class<?>, Code> code) {
         this.code = code;
         this.names = new StableNames(start.type().getClassLoader());
         this.root = rootOf(start.type());
-        add(new Visit(start, 0));
+        depths.put(start, 0);
+        open.add(new Visit(start, 0));
     }
 
     static Optional<Found> from(Site start) {
@@ -99,81 +95,82 @@ final class StepSearch {
     }
 
     private Optional<Found> search() {
-        Optional<Found> found = Optional.empty();
-        while (found.isEmpty() && !open.isEmpty()) {
-            found = visit(open.remove()).or(this::followAppliedOperations);
-        }
-        return found;
-    }
-
-    private void add(Visit visit) {
-        if (visit.depth() <= MOST_FOREIGN_CALLS && seen.add(visit)) {
-            open.add(visit);
-        }
-    }
-
-    private Optional<Found> visit(Visit caller) {
-        Class<?> type = caller.site().type();
-        List<ClassFile.Call> calls = code.apply(type).calls().stream()
-                .filter(call -> call.isIn(caller.site().method()))
-                .toList();
-        for (ClassFile.Call call : calls) {
-            if (call.serializableAs().isEmpty() && OPERATION_METHODS.contains(call.name())) {
-                load(call.owner(), type)
-                        .filter(Operation.class::isAssignableFrom)
-                        .ifPresent(applied::add);
-            }
-            Class<?> function = call.serializableAs().isEmpty()
-                    ? Object.class
-                    : load(call.serializableAs(), type).orElse(Operation.class);
-            if (!Operation.class.isAssignableFrom(function)) {
-                Optional<Found> found = follow(caller, call);
+        while (!open.isEmpty()) {
+            Visit caller = open.remove();
+            for (ClassFile.Call call : code.apply(caller.site().type()).calls()) {
+                Optional<Found> found = call.isIn(caller.site().method()) ? follow(caller, call) : Optional.empty();
                 if (found.isPresent()) {
                     return found;
                 }
-            } else if (calls.stream().noneMatch(this::givesOperationToAkkord)) {
-                created.add(new Creation(caller, call, function));
             }
         }
         return Optional.empty();
     }
 
-    /** Such an operation is checked when its own task is submitted. */
-    private boolean givesOperationToAkkord(ClassFile.Call call) {
-        return (call.owner().startsWith(API) || names.isOfLibrary(call.owner()))
-                && OPERATION_PARAMETER.matcher(call.descriptor()).find();
-    }
-
-    /** The search does not trace values, so it assumes that an operation runs in place if one of its type does. */
-    private Optional<Found> followAppliedOperations() {
-        List<Creation> running = created.stream()
-                .filter(creation -> applied.stream().anyMatch(type -> type.isAssignableFrom(creation.type())))
-                .toList();
-        created.removeAll(running);
-        return running.stream()
-                .flatMap(creation -> follow(creation.creator(), creation.call()).stream())
-                .findFirst();
-    }
-
     private Optional<Found> follow(Visit caller, ClassFile.Call call) {
-        if (WITHOUT_STEPS.stream().anyMatch(call.owner()::startsWith) || names.isOfLibrary(call.owner())) {
+        Callee callee = callee(caller, call).orElse(null);
+        if (callee == null || (createsOperation(caller, call) && !runsInPlace(caller, call))) {
             return Optional.empty();
         }
-        Class<?> owner = load(call.owner(), caller.site().type()).orElse(null);
-        if (owner == null) {
-            return Optional.empty();
+        Visit next = callee.visit();
+        if (!call.isInlined() && next.depth() < depths.getOrDefault(next.site(), MOST_FOREIGN_CALLS + 1)) {
+            depths.put(next.site(), next.depth());
+            open.add(next);
         }
-        List<Method> called = resolve(owner, call);
-        if (!call.isInlined()) {
-            Class<?> declaring = called.isEmpty() ? owner : called.getFirst().getDeclaringClass();
-            add(new Visit(
-                    new Site(declaring, call.name() + call.descriptor()),
-                    rootOf(declaring).equals(root) ? 0 : caller.depth() + 1));
-        }
-        return called.stream()
+        return callee.methods().stream()
                 .flatMap(method -> stepOf(method).stream())
                 .findFirst()
                 .map(step -> new Found(step, caller.site(), call.isInlined()));
+    }
+
+    private Optional<Callee> callee(Visit caller, ClassFile.Call call) {
+        if (WITHOUT_STEPS.stream().anyMatch(call.owner()::startsWith) || names.isOfLibrary(call.owner())) {
+            return Optional.empty();
+        }
+        return load(call.owner(), caller.site().type()).map(owner -> {
+            List<Method> methods = resolve(owner, call);
+            Class<?> declaring = methods.isEmpty() ? owner : methods.getFirst().getDeclaringClass();
+            int depth = rootOf(declaring).equals(root) ? 0 : caller.depth() + 1;
+            return new Callee(new Visit(new Site(declaring, call.name() + call.descriptor()), depth), methods);
+        });
+    }
+
+    /** An operation usually gets a task of its own, which is checked when it is submitted. */
+    private static boolean createsOperation(Visit caller, ClassFile.Call call) {
+        return !call.serializableAs().isEmpty() && isOperation(call.serializableAs(), caller);
+    }
+
+    private static boolean isOperation(String type, Visit caller) {
+        return load(type, caller.site().type())
+                .filter(Operation.class::isAssignableFrom)
+                .isPresent();
+    }
+
+    private boolean runsInPlace(Visit creator, ClassFile.Call creation) {
+        return applies(creator, file -> Handover.ofLambda(file, creation), new HashSet<>());
+    }
+
+    /** Whether a method applies an operation, or passes it to a helper that does. */
+    private boolean applies(Visit method, Function<ClassFile, List<Handover>> uses, Set<Handover> traced) {
+        for (Handover use : code.apply(method.site().type()).file().map(uses).orElse(List.of())) {
+            ClassFile.Call call = use.call();
+            if (!traced.add(use) || createsOperation(method, call)) {
+                continue;
+            }
+            if (use.local() == 0 && OPERATION_METHODS.contains(call.name()) && isOperation(call.owner(), method)) {
+                return true;
+            }
+            Visit helper = callee(method, call).map(Callee::visit).orElse(null);
+            if (helper != null
+                    && helper.depth() <= MOST_FOREIGN_CALLS
+                    && applies(
+                            helper,
+                            file -> Handover.ofArgument(file, helper.site().method(), use.local()),
+                            traced)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Optional<Class<?>> load(String name, Class<?> caller) {
@@ -229,22 +226,25 @@ final class StepSearch {
     }
 
     private static Code read(Class<?> type) {
-        byte[] file = ClassBytes.of(type.getClassLoader(), type.getName()).orElse(null);
-        if (file == null) {
-            return new Code(List.of(), Set.of(), new ConcurrentHashMap<>());
+        byte[] bytes = ClassBytes.of(type.getClassLoader(), type.getName()).orElse(null);
+        if (bytes == null) {
+            return new Code(Optional.empty(), List.of(), Set.of(), new ConcurrentHashMap<>());
         }
-        InlinedFunctions inlined = InlinedFunctions.in(type, file);
+        Optional<ClassFile> file = parse(bytes);
+        InlinedFunctions inlined = InlinedFunctions.in(bytes);
         return new Code(
-                Stream.concat(calls(file).stream(), inlined.calls().stream()).toList(),
+                file,
+                Stream.concat(file.stream().flatMap(each -> each.calls().stream()), inlined.calls().stream())
+                        .toList(),
                 inlined.declared(),
                 new ConcurrentHashMap<>());
     }
 
-    private static List<ClassFile.Call> calls(byte[] file) {
+    private static Optional<ClassFile> parse(byte[] bytes) {
         try {
-            return ClassFile.of(file).calls();
+            return Optional.of(ClassFile.of(bytes));
         } catch (IOException unknownFormat) {
-            return List.of();
+            return Optional.empty();
         }
     }
 }

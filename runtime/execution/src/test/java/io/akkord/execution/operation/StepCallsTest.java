@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -117,6 +118,12 @@ class StepCallsTest {
         }
     }
 
+    static String retryEither(long attempts, Object first, Operation0<String> second) throws Exception {
+        Operation0<?> chosen = attempts > 1 ? (Operation0<?>) first : second;
+        Callable<?> deferred = () -> retry(chosen);
+        return (String) deferred.call();
+    }
+
     static String chargeWithoutResult() throws Exception {
         Procedure0 charging = () -> charge("tea");
         charging.run();
@@ -145,6 +152,9 @@ class StepCallsTest {
                 Named.of("a serializable lambda", Task.call(() -> ((Deferred) () -> charge("tea")).get())),
                 Named.of("an operation that a helper applies", Task.call(() -> retry(() -> charge("tea")))),
                 Named.of("nested operations", Task.call(() -> retry(() -> retry(() -> chargeInPassing("tea"))))),
+                Named.of(
+                        "an operation behind a cast, a branch and a capture",
+                        Task.call(() -> retryEither(2, (Operation0<String>) () -> charge("tea"), () -> "nothing"))),
                 Named.of("a procedure that runs in place", Task.call(StepCallsTest::chargeWithoutResult)),
                 Named.of("the body of an enum constant", Task.call(Payment.CARD, "tea")),
                 Named.of("a default method", Task.call(new Subscription(), "tea")),
@@ -178,28 +188,37 @@ class StepCallsTest {
         assertThat(session.compute(task)).isEqualTo("charged tea");
     }
 
-    static Task<String> taskOf(Operation1<String, String> step, String item) {
-        return Task.call(step, item);
+    static Task<String> effectOf(Operation0<String> action) {
+        return Task.call(action).effect();
+    }
+
+    static Task<String> prepareAndSubmit(long patience, Operation0<String> preparation, Operation0<String> action)
+            throws Exception {
+        return preparation.apply().length() < patience ? effectOf(action) : Task.literal("too long");
     }
 
     @Test
     void aFunctionThatAppliesOperationsMayAlsoBuildTheTaskOfAStep() {
         Task<String> tea = Task.literal(" tea");
+        List<Task<String>> tasks = List.of(
+                tea.flatMap(item -> retry(() -> charging(item.strip()))),
+                tea.flatMap(item -> {
+                    String stripped = retry(item::strip);
+                    return effectOf(() -> charge(stripped));
+                }),
+                tea.flatMap(item -> prepareAndSubmit(10, item::strip, () -> charge("tea"))));
 
-        assertThat(List.of(
-                        tea.flatMap(item -> retry(() -> charging(item.strip()))),
-                        tea.flatMap(item -> taskOf(StepCallsTest::charge, retry(item::strip))),
-                        tea.flatMap(item -> Task.call(() -> charge("tea"))
-                                .effect()
-                                .map(retry(() -> (Operation1<String, String>) String::strip)))))
-                .extracting(task -> session.compute(task))
-                .containsOnly("charged tea");
+        assertThat(tasks).extracting(task -> session.compute(task)).containsOnly("charged tea");
     }
 
     static Stream<Named<Task<String>>> combinatorsThatCallAStep() {
         Task<String> tea = Task.call(String::strip, " tea");
         return Stream.of(
                 Named.of("flatMap", tea.flatMap(item -> Task.literal(charge(item)))),
+                Named.of("a helper in flatMap", tea.flatMap(item -> effectOf(retry(() -> charge(item))::strip))),
+                Named.of(
+                        "a helper beside a task",
+                        tea.flatMap(item -> Task.call(String::strip, retry(() -> charge(item))))),
                 Named.of("recover", tea.recover(Exception.class, _ -> Task.literal(charge("fee")))),
                 Named.of("onCancel", tea.onCancel(() -> Task.literal(charge("fee")))),
                 Named.of("reduce", Task.reduce(List.of(tea, tea), 2, (one, other) -> charge(one + other))));
