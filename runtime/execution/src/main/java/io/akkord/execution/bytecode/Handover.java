@@ -11,11 +11,11 @@ import java.util.function.BiPredicate;
 
 /**
  * A call to which a method may pass a value, or a lambda that may capture it. Values are traced through local variables,
- * branches and casts, but not through fields or results.
+ * branches and casts, but not through fields, arrays or results.
  *
- * @param local the variable in which the called method gets the value, which is 0 for a receiver
+ * @param local the variable in which the called method gets the value
  */
-public record Handover(Call call, int local) {
+public record Handover(Call call, int local, boolean isReceiver) {
 
     private static final String CHECKCAST = "192 ";
 
@@ -43,7 +43,7 @@ public record Handover(Call call, int local) {
                     Set<Object> origins = new HashSet<>();
                     addOrigins(nodes, node.operands().get(word), origins);
                     if (origins.stream().anyMatch(origin -> isSource.test(nodes, origin))) {
-                        found.add(new Handover(call, word));
+                        found.add(new Handover(call, word, word == 0 && !isStatic(node.step())));
                     }
                 }
             });
@@ -71,6 +71,10 @@ public record Handover(Call call, int local) {
                 Optional.of(access.member().calledBy(caller, ""));
             default -> Optional.empty();
         };
+    }
+
+    private static boolean isStatic(Step step) {
+        return step instanceof Step.Access access && access.how().equals("static");
     }
 
     private static void addOrigins(List<Node> nodes, Object value, Set<Object> origins) {

@@ -10,6 +10,7 @@ import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,7 +57,6 @@ final class StepSearch {
 
     private static final int MOST_FOREIGN_CALLS = 3;
     private static final List<String> WITHOUT_STEPS = List.of("java.", "kotlin.", "scala.", "io.akkord.api.", "[");
-    private static final Set<String> OPERATION_METHODS = Set.of("apply", "run");
 
     /** Unrelated projects share some domains, whose root packages therefore have three names. */
     private static final Pattern ROOT_PACKAGE = Pattern.compile(
@@ -108,8 +108,10 @@ final class StepSearch {
     }
 
     private Optional<Found> follow(Visit caller, ClassFile.Call call) {
-        Callee callee = callee(caller, call).orElse(null);
-        if (callee == null || (createsOperation(caller, call) && !runsInPlace(caller, call))) {
+        Callee callee = mayHaveSteps(call) && runsInPlace(caller, call, new HashSet<>())
+                ? callee(caller, call).orElse(null)
+                : null;
+        if (callee == null) {
             return Optional.empty();
         }
         Visit next = callee.visit();
@@ -123,54 +125,55 @@ final class StepSearch {
                 .map(step -> new Found(step, caller.site(), call.isInlined()));
     }
 
+    private boolean mayHaveSteps(ClassFile.Call call) {
+        return WITHOUT_STEPS.stream().noneMatch(call.owner()::startsWith) && !names.isOfLibrary(call.owner());
+    }
+
     private Optional<Callee> callee(Visit caller, ClassFile.Call call) {
-        if (WITHOUT_STEPS.stream().anyMatch(call.owner()::startsWith) || names.isOfLibrary(call.owner())) {
+        if (!mayHaveSteps(call)) {
             return Optional.empty();
         }
         return load(call.owner(), caller.site().type()).map(owner -> {
             List<Method> methods = resolve(owner, call);
             Class<?> declaring = methods.isEmpty() ? owner : methods.getFirst().getDeclaringClass();
-            int depth = rootOf(declaring).equals(root) ? 0 : caller.depth() + 1;
+            int depth = caller.depth() == 0 && rootOf(declaring).equals(root) ? 0 : caller.depth() + 1;
             return new Callee(new Visit(new Site(declaring, call.name() + call.descriptor()), depth), methods);
         });
     }
 
     /** An operation usually gets a task of its own, which is checked when it is submitted. */
-    private static boolean createsOperation(Visit caller, ClassFile.Call call) {
-        return !call.serializableAs().isEmpty() && isOperation(call.serializableAs(), caller);
-    }
-
-    private static boolean isOperation(String type, Visit caller) {
-        return load(type, caller.site().type())
-                .filter(Operation.class::isAssignableFrom)
-                .isPresent();
-    }
-
-    private boolean runsInPlace(Visit creator, ClassFile.Call creation) {
-        return applies(creator, file -> Handover.ofLambda(file, creation), new HashSet<>());
+    private boolean runsInPlace(Visit caller, ClassFile.Call call, Set<Handover> traced) {
+        boolean createsOperation = !call.serializableAs().isEmpty()
+                && load(call.serializableAs(), caller.site().type())
+                        .map(Operation.class::isAssignableFrom)
+                        .orElse(true);
+        return !createsOperation || applies(caller, file -> Handover.ofLambda(file, call), traced);
     }
 
     /** Whether a method applies an operation, or passes it to a helper that does. */
     private boolean applies(Visit method, Function<ClassFile, List<Handover>> uses, Set<Handover> traced) {
-        for (Handover use : code.apply(method.site().type()).file().map(uses).orElse(List.of())) {
-            ClassFile.Call call = use.call();
-            if (!traced.add(use) || createsOperation(method, call)) {
-                continue;
-            }
-            if (use.local() == 0 && OPERATION_METHODS.contains(call.name()) && isOperation(call.owner(), method)) {
-                return true;
-            }
-            Visit helper = callee(method, call).map(Callee::visit).orElse(null);
-            if (helper != null
-                    && helper.depth() <= MOST_FOREIGN_CALLS
-                    && applies(
-                            helper,
-                            file -> Handover.ofArgument(file, helper.site().method(), use.local()),
-                            traced)) {
-                return true;
-            }
-        }
-        return false;
+        return code.apply(method.site().type()).file().map(uses).orElse(List.of()).stream()
+                .filter(traced::add)
+                .anyMatch(use -> runsInPlace(method, use.call(), new HashSet<>(traced))
+                        && (isApplication(method, use) || isAppliedByHelper(method, use, traced)));
+    }
+
+    private boolean isAppliedByHelper(Visit method, Handover use, Set<Handover> traced) {
+        return callee(method, use.call())
+                .map(Callee::visit)
+                .filter(helper -> helper.depth() <= MOST_FOREIGN_CALLS)
+                .filter(helper -> applies(
+                        helper, file -> Handover.ofArgument(file, helper.site().method(), use.local()), traced))
+                .isPresent();
+    }
+
+    /** An interface may implement {@code apply} with an abstract method of its own, as procedures do with {@code run}. */
+    private static boolean isApplication(Visit method, Handover use) {
+        return use.isReceiver()
+                && load(use.call().owner(), method.site().type()).filter(Operation.class::isAssignableFrom).stream()
+                        .flatMap(type -> resolve(type, use.call()).stream())
+                        .anyMatch(called ->
+                                called.getName().equals("apply") || Modifier.isAbstract(called.getModifiers()));
     }
 
     private static Optional<Class<?>> load(String name, Class<?> caller) {

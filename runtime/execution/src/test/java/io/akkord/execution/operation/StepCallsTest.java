@@ -118,6 +118,21 @@ class StepCallsTest {
         }
     }
 
+    static String stripped(Operation0<String> action) throws Exception {
+        return retry(() -> retry(action::apply).strip());
+    }
+
+    record Job() implements Operation0<String> {
+        static Task<String> apply(Operation0<String> action) {
+            return Task.call(action).effect();
+        }
+
+        @Override
+        public String apply() {
+            return "idle";
+        }
+    }
+
     static String retryEither(long attempts, Object first, Operation0<String> second) throws Exception {
         Operation0<?> chosen = attempts > 1 ? (Operation0<?>) first : second;
         Callable<?> deferred = () -> retry(chosen);
@@ -155,6 +170,7 @@ class StepCallsTest {
                 Named.of(
                         "an operation behind a cast, a branch and a capture",
                         Task.call(() -> retryEither(2, (Operation0<String>) () -> charge("tea"), () -> "nothing"))),
+                Named.of("an operation that another one wraps", Task.call(() -> stripped(() -> charge("tea")))),
                 Named.of("a procedure that runs in place", Task.call(StepCallsTest::chargeWithoutResult)),
                 Named.of("the body of an enum constant", Task.call(Payment.CARD, "tea")),
                 Named.of("a default method", Task.call(new Subscription(), "tea")),
@@ -206,6 +222,7 @@ class StepCallsTest {
                     String stripped = retry(item::strip);
                     return effectOf(() -> charge(stripped));
                 }),
+                tea.flatMap(item -> Job.apply(() -> charge(item.strip()))),
                 tea.flatMap(item -> prepareAndSubmit(10, item::strip, () -> charge("tea"))));
 
         assertThat(tasks).extracting(task -> session.compute(task)).containsOnly("charged tea");
