@@ -6,10 +6,14 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import io.akkord.execution.operation.ProgramClasses;
 import io.akkord.execution.value.convert.Serializers;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +22,11 @@ import org.jspecify.annotations.Nullable;
  * own {@code application.conf} and {@code reference.conf}.
  */
 public final class JacksonSource implements Serializers.Source {
+
+    private static final String REFERENCE = "reference.conf";
+
+    /** A sweep starts thousands of sessions, which would spend most of their time parsing the same defaults. */
+    private static final Map<ClassLoader, Config> REFERENCES = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final @Nullable Config config;
     private final @Nullable ExtendedActorSystem system;
@@ -78,7 +87,25 @@ public final class JacksonSource implements Serializers.Source {
         return ConfigFactory.defaultOverrides(loader)
                 .withFallback(ConfigFactory.defaultApplication(loader))
                 .withFallback(config == null ? ConfigFactory.empty() : config)
-                .withFallback(ConfigFactory.parseResources(loader, "reference.conf"))
+                .withFallback(referenceOf(loader))
                 .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+    }
+
+    /** It parses outside the lock of the map, because the loader of sent code may first have to fetch its jars. */
+    private static Config referenceOf(ClassLoader loader) {
+        Config known = REFERENCES.get(loader);
+        if (known == null) {
+            known = parseReference(loader);
+            REFERENCES.put(loader, known);
+        }
+        return known;
+    }
+
+    /** By default, the parser would take a file that it cannot read for a missing one. */
+    private static Config parseReference(ClassLoader loader) {
+        return loader.getResource(REFERENCE) == null
+                ? ConfigFactory.empty()
+                : ConfigFactory.parseResources(
+                        loader, REFERENCE, ConfigParseOptions.defaults().setAllowMissing(false));
     }
 }
