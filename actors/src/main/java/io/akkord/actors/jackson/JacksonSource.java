@@ -5,9 +5,12 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
+import io.akkord.api.internal.reference.ClassBytes;
+import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.execution.operation.ProgramClasses;
 import io.akkord.execution.value.convert.Serializers;
 import java.util.Collections;
@@ -84,6 +87,8 @@ public final class JacksonSource implements Serializers.Source {
 
     /** Other settings of the program may refer to variables that only its own machine has. */
     private Config settingsOf(ClassLoader loader) {
+        // This throws if the file cannot be read, where the parser would skip it.
+        ClassBytes.ofResource(loader, "application.conf");
         return ConfigFactory.defaultOverrides(loader)
                 .withFallback(ConfigFactory.defaultApplication(loader))
                 .withFallback(config == null ? ConfigFactory.empty() : config)
@@ -103,9 +108,13 @@ public final class JacksonSource implements Serializers.Source {
 
     /** By default, the parser would take a file that it cannot read for a missing one. */
     private static Config parseReference(ClassLoader loader) {
-        return loader.getResource(REFERENCE) == null
-                ? ConfigFactory.empty()
-                : ConfigFactory.parseResources(
-                        loader, REFERENCE, ConfigParseOptions.defaults().setAllowMissing(false));
+        try {
+            return ClassBytes.ofResource(loader, REFERENCE).isEmpty()
+                    ? ConfigFactory.empty()
+                    : ConfigFactory.parseResources(
+                            loader, REFERENCE, ConfigParseOptions.defaults().setAllowMissing(false));
+        } catch (ConfigException.IO e) {
+            throw new UnreadableClassError(loader, REFERENCE, e);
+        }
     }
 }

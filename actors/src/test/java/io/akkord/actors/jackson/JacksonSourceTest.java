@@ -3,11 +3,18 @@ package io.akkord.actors.jackson;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.ConfigException;
+import io.akkord.api.internal.reference.UnreadableClassError;
 import java.io.IOException;
 import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Enumeration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class JacksonSourceTest {
 
@@ -39,11 +46,28 @@ class JacksonSourceTest {
     }
 
     @Test
+    void theSettingsOfADeletedJarDoNotCountAsMissing(@TempDir Path directory) throws IOException {
+        Path jar = directory.resolve("shop.jar");
+        try (FileSystem archive = FileSystems.newFileSystem(jar, Map.of("create", true))) {
+            Files.writeString(archive.getPath("application.conf"), "shop.name = tea");
+        }
+        try (URLClassLoader program =
+                new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
+            assertThat(program.getResource("application.conf")).isNotNull();
+            Files.delete(jar);
+
+            assertThatThrownBy(() -> new JacksonSource().of(program))
+                    .isInstanceOf(UnreadableClassError.class)
+                    .hasMessageContainingAll("application.conf", "shop.jar");
+        }
+    }
+
+    @Test
     void defaultsThatCannotBeReadAreAnErrorUntilTheyCan() {
         loader.fails = true;
 
         assertThatThrownBy(() -> new JacksonSource().of(loader))
-                .isInstanceOf(ConfigException.IO.class)
+                .isInstanceOf(UnreadableClassError.class)
                 .hasMessageContaining("Too many open files");
 
         loader.fails = false;

@@ -265,7 +265,7 @@ class FingerprintsTest {
 
         assertThatThrownBy(() -> build.spec("reference"))
                 .isInstanceOf(UnreadableClassError.class)
-                .hasMessageContainingAll("class Shop", "Too many open files")
+                .hasMessageContainingAll("Shop.class", "Too many open files")
                 .matches(error -> ((UnreadableClassError) error).persists());
 
         build.loader().fails = false;

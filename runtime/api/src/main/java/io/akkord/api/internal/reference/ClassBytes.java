@@ -7,7 +7,7 @@ import java.net.URLConnection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads class files. Unlike a class loader, it distinguishes a missing file from an I/O error. */
+/** Reads class files and resources. Unlike a class loader, it distinguishes a missing file from an I/O error. */
 public final class ClassBytes {
 
     private ClassBytes() {}
@@ -18,14 +18,19 @@ public final class ClassBytes {
      * @throws UnreadableClassError if there is a file that cannot be read now
      */
     public static Optional<byte[]> of(@Nullable ClassLoader loader, String name) {
-        if (loader == null) {
-            return Optional.empty();
-        }
-        String file = name.replace('.', '/') + ".class";
+        return loader == null ? Optional.empty() : ofResource(loader, name.replace('.', '/') + ".class");
+    }
+
+    /**
+     * Returns the first resource with this path, or nothing if the loader has none.
+     *
+     * @throws UnreadableClassError if there is a file that cannot be read now
+     */
+    public static Optional<byte[]> ofResource(ClassLoader loader, String file) {
         try (InputStream in = open(loader, file)) {
             return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
         } catch (IOException e) {
-            throw new UnreadableClassError(loader, name, e);
+            throw new UnreadableClassError(loader, file, e);
         }
     }
 
