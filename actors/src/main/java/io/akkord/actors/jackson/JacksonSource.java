@@ -5,12 +5,8 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
-import io.akkord.api.internal.reference.ClassBytes;
-import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.execution.operation.ProgramClasses;
 import io.akkord.execution.value.convert.Serializers;
 import java.util.Collections;
@@ -25,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * own {@code application.conf} and {@code reference.conf}.
  */
 public final class JacksonSource implements Serializers.Source {
-
-    private static final String REFERENCE = "reference.conf";
 
     /** A sweep starts thousands of sessions, which would spend most of their time parsing the same defaults. */
     private static final Map<ClassLoader, Config> REFERENCES = Collections.synchronizedMap(new WeakHashMap<>());
@@ -87,10 +81,8 @@ public final class JacksonSource implements Serializers.Source {
 
     /** Other settings of the program may refer to variables that only its own machine has. */
     private Config settingsOf(ClassLoader loader) {
-        // This throws if the file cannot be read, where the parser would skip it.
-        ClassBytes.ofResource(loader, "application.conf");
         return ConfigFactory.defaultOverrides(loader)
-                .withFallback(ConfigFactory.defaultApplication(loader))
+                .withFallback(ConfigFactory.defaultApplication(new StrictResources(loader)))
                 .withFallback(config == null ? ConfigFactory.empty() : config)
                 .withFallback(referenceOf(loader))
                 .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
@@ -100,21 +92,9 @@ public final class JacksonSource implements Serializers.Source {
     private static Config referenceOf(ClassLoader loader) {
         Config known = REFERENCES.get(loader);
         if (known == null) {
-            known = parseReference(loader);
+            known = ConfigFactory.parseResources(new StrictResources(loader), "reference.conf");
             REFERENCES.put(loader, known);
         }
         return known;
-    }
-
-    /** By default, the parser would take a file that it cannot read for a missing one. */
-    private static Config parseReference(ClassLoader loader) {
-        try {
-            return ClassBytes.ofResource(loader, REFERENCE).isEmpty()
-                    ? ConfigFactory.empty()
-                    : ConfigFactory.parseResources(
-                            loader, REFERENCE, ConfigParseOptions.defaults().setAllowMissing(false));
-        } catch (ConfigException.IO e) {
-            throw new UnreadableClassError(loader, REFERENCE, e);
-        }
     }
 }

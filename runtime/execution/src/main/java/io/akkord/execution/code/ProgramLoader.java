@@ -6,14 +6,17 @@ import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.convert.Serializers;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,6 +137,11 @@ final class ProgramLoader extends URLClassLoader {
     public Enumeration<URL> getResources(String name) throws IOException {
         fetch();
         List<URL> all = Collections.list(findResources(name));
+        // The caller opens these without the loader, which could then not replace a deleted jar.
+        if (!all.isEmpty()
+                && Stream.of(getURLs()).anyMatch(jar -> Files.notExists(Path.of(URI.create(jar.toString()))))) {
+            jars();
+        }
         all.addAll(
                 ProvidedClasses.isResource(name) ? 0 : all.size(),
                 Collections.list(getParent().getResources(name)));

@@ -86,6 +86,17 @@ class WorkerCodeTest {
     }
 
     @Test
+    void theResourcesOfADeletedJarAreListedOnlyAfterItIsCopiedAgain() throws Exception {
+        URLClassLoader loader = (URLClassLoader) ((SentCode) worker().of(sent(compiled(2)))).loader();
+        loader.loadClass("Steps");
+        for (URL jar : loader.getURLs()) {
+            Files.delete(Path.of(jar.toURI()));
+        }
+
+        assertThat(ClassBytes.ofResources(loader, "version.txt").values()).contains(new byte[] {'2'});
+    }
+
+    @Test
     void aWorkerWarnsOnceIfItReplacesAnotherVersionOfALibrary() throws IOException {
         Path folder = compiled(1);
         Path maven =

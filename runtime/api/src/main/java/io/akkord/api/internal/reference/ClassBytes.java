@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.net.URLConnection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,20 +21,34 @@ public final class ClassBytes {
      * @throws UnreadableClassError if there is a file that cannot be read now
      */
     public static Optional<byte[]> of(@Nullable ClassLoader loader, String name) {
-        return loader == null ? Optional.empty() : ofResource(loader, name.replace('.', '/') + ".class");
+        return loader == null ? Optional.empty() : first(loader, name.replace('.', '/') + ".class");
     }
 
-    /**
-     * Returns the first resource with this path, or nothing if the loader has none.
-     *
-     * @throws UnreadableClassError if there is a file that cannot be read now
-     */
-    public static Optional<byte[]> ofResource(ClassLoader loader, String file) {
+    private static Optional<byte[]> first(ClassLoader loader, String file) {
         try (InputStream in = open(loader, file)) {
             return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
         } catch (IOException e) {
-            throw new UnreadableClassError(loader, file, e);
+            throw new UnreadableClassError(file, e, () -> first(loader, file));
         }
+    }
+
+    /**
+     * Returns all resources with this path by their locations, in the order of the loader.
+     *
+     * @throws UnreadableClassError if there is a file that cannot be read now
+     */
+    public static Map<String, byte[]> ofResources(ClassLoader loader, String file) {
+        Map<String, byte[]> found = new LinkedHashMap<>();
+        try {
+            for (URL location : Collections.list(loader.getResources(file))) {
+                try (InputStream in = openUncached(location)) {
+                    found.put(location.toString(), in.readAllBytes());
+                }
+            }
+        } catch (IOException e) {
+            throw new UnreadableClassError(file, e, () -> ofResources(loader, file));
+        }
+        return found;
     }
 
     /**

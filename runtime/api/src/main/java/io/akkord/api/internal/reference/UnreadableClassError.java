@@ -1,5 +1,6 @@
 package io.akkord.api.internal.reference;
 
+import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 
 /**
@@ -9,24 +10,22 @@ import java.nio.file.NoSuchFileException;
 public final class UnreadableClassError extends Error {
     private static final long serialVersionUID = 1L;
 
-    private final transient ClassLoader loader;
-    private final String file;
+    private final transient Runnable readAgain;
 
-    public UnreadableClassError(ClassLoader loader, String file, Exception cause) {
+    UnreadableClassError(String file, IOException cause, Runnable readAgain) {
         super(
                 "the file " + file + " cannot be read: " + cause
                         + (cause instanceof NoSuchFileException
                                 ? "; if its jar was deleted for good, restart the program"
                                 : ""),
                 cause);
-        this.loader = loader;
-        this.file = file;
+        this.readAgain = readAgain;
     }
 
     /** Reads the file again, and returns whether that still fails. */
     public boolean persists() {
         try {
-            ClassBytes.ofResource(loader, file);
+            readAgain.run();
             return false;
         } catch (UnreadableClassError _) {
             return true;
