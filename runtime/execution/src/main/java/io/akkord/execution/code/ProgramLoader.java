@@ -140,7 +140,11 @@ final class ProgramLoader extends URLClassLoader {
         // The caller opens these without the loader, which could then not replace a deleted jar.
         if (!all.isEmpty()
                 && Stream.of(getURLs()).anyMatch(jar -> Files.notExists(Path.of(URI.create(jar.toString()))))) {
-            jars();
+            try {
+                jars();
+            } catch (MissingProgramException e) {
+                throw new IOException(e.getMessage(), e);
+            }
         }
         all.addAll(
                 ProvidedClasses.isResource(name) ? 0 : all.size(),

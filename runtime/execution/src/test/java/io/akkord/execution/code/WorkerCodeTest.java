@@ -2,10 +2,12 @@ package io.akkord.execution.code;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.cfg.PackageVersion;
 import io.akkord.api.Task;
 import io.akkord.api.internal.reference.ClassBytes;
+import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
@@ -74,25 +76,33 @@ class WorkerCodeTest {
         assertThatThrownBy(resource::openStream).isInstanceOf(IOException.class);
     }
 
-    @Test
-    void aJarThatIsDeletedFromTheCacheOfARunningWorkerIsCopiedAgain() throws Exception {
+    private URLClassLoader loaderWithDeletedJars() throws Exception {
         URLClassLoader loader = (URLClassLoader) ((SentCode) worker().of(sent(compiled(2)))).loader();
         loader.loadClass("Steps");
         for (URL jar : loader.getURLs()) {
             Files.delete(Path.of(jar.toURI()));
         }
-
-        assertThat(ClassBytes.of(loader, "Steps")).isPresent();
+        return loader;
     }
 
     @Test
-    void theResourcesOfADeletedJarAreListedOnlyAfterItIsCopiedAgain() throws Exception {
-        URLClassLoader loader = (URLClassLoader) ((SentCode) worker().of(sent(compiled(2)))).loader();
-        loader.loadClass("Steps");
-        for (URL jar : loader.getURLs()) {
-            Files.delete(Path.of(jar.toURI()));
-        }
+    void aJarThatIsDeletedFromTheCacheOfARunningWorkerIsCopiedAgain() throws Exception {
+        assertThat(ClassBytes.of(loaderWithDeletedJars(), "Steps")).isPresent();
+    }
 
+    @Test
+    void theResourcesOfADeletedJarAreUnreadableUntilItCanBeCopiedAgain() throws Exception {
+        URLClassLoader loader = loaderWithDeletedJars();
+        Path cache = Path.of(loader.getURLs()[0].toURI()).getParent();
+        Files.move(cache, cache.resolveSibling("former cache"));
+        Files.createFile(cache);
+
+        UnreadableClassError error =
+                catchThrowableOfType(UnreadableClassError.class, () -> ClassBytes.ofResources(loader, "version.txt"));
+
+        assertThat(error.persists()).isTrue();
+        Files.delete(cache);
+        assertThat(error.persists()).isFalse();
         assertThat(ClassBytes.ofResources(loader, "version.txt").values()).contains(new byte[] {'2'});
     }
 
