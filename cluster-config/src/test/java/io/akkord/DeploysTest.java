@@ -88,7 +88,7 @@ class DeploysTest {
                   case "saga" -> akkord.submit(name, Task.call(Steps::saga, new Order("tea"[[|, null]])).impure());
                   case "forwarded" -> akkord.submit(name, Task.call(Steps::forward, new Order("pie"[[|, "sale"]]), false));
                   case "own" -> akkord.submit(name, Task.call(Steps::forward, new Order("pie"[[|, "sale"]]), true));
-                  case "declared" -> akkord.submit(name, Task.call([[Shop::sell|Store::serve]], "cake"));
+                  case "declared" -> akkord.submit(name, Task.call([[Shop::sell|Store::serve]], "cake")); case "plain" -> akkord.submit(name, Task.call(Plain::order));
                         case "retyped" -> akkord.submit(name, Task.combine(Steps::book, Task.literal(new Payment([["5"|5]])), go));
                   case "lambda", "fixed-1", "fixed-2" -> akkord.submit(name, go.map(yes -> [["old"|"new"]]));
                   case "report" -> akkord.schedule(name, Schedule.every("* * * * * *"), due -> due.map(time -> [["old"|"new"]]));
@@ -96,6 +96,11 @@ class DeploysTest {
                   default -> akkord.submit(name, go.map(Steps::edited));
                 };
               }
+            }
+            class Plain {
+              @Step("mail") static void mail() { Steps.ledger.add("mail"); }
+              @Workflow("plain") static String order() {
+                [[|mail();]] Session.current().compute(Task.awaiting("go", Boolean.class)); return "done"; }
             }
             class Refusal { static String raise(boolean go) { throw new Declined(5); } }
             [[class Fallback { static Task<String> of(Declined declined) { return Task.literal("recovered"); } }|]]
@@ -148,6 +153,20 @@ class DeploysTest {
     }
 
     @Test
+    void anOpenWorkflowWaitsWhileItsCodeCallsAStepAsAnOrdinaryMethod() throws Exception {
+        ClassLoader first = compile(1);
+        run(first, "wait", service -> Statuses.awaitMessage(service.submit("plain"), "go"));
+        run(
+                compile(2),
+                "wait",
+                service -> assertThat(Statuses.awaitMessage(service.go("plain"), "corrected code"))
+                        .contains("calls the step \"mail\" as an ordinary method"));
+        run(first, "wait", service -> assertThat(service.graph("plain").await()).isEqualTo("done"));
+
+        assertThat(ledger).isEmpty();
+    }
+
+    @Test
     void noWorkflowIsStrandedByADeploy() throws Exception {
         ClassLoader first = compile(1);
         ClassLoader second = compile(2);
@@ -175,7 +194,7 @@ class DeploysTest {
 
             assertThat(Statuses.awaitMessage(service.go("retyped"), "cannot be decoded"))
                     .contains("\"amount\" of Payment");
-            assertThat(Statuses.awaitMessage(service.go("recovered"), "is missing on"))
+            assertThat(Statuses.awaitMessage(service.go("recovered"), "cannot run on"))
                     .contains("Fallback.of");
             assertThat(Statuses.awaitMessage(service.go("lambda"), "has changed"))
                     .contains("is a lambda")

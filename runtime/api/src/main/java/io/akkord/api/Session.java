@@ -706,7 +706,10 @@ public interface Session extends AutoCloseable {
         return SessionOutbox.of(this, connection);
     }
 
-    /** Returns the locks, variables, queues and events that are shared across this session's cluster. */
+    /**
+     * Returns the locks, variables, queues and events that are shared across this session's cluster. A {@link Workflow} method
+     * that uses them outside a {@link Step} is refused, because each replay would use them again.
+     */
     default Coordination coordination() {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement coordination()");
     }

@@ -37,8 +37,16 @@ public final class ClassFile {
 
         /** @param method a name and descriptor, or only a name, to which Kotlin may have appended a hash */
         public boolean isIn(String method) {
-            return caller.startsWith(method)
-                    && (caller.length() == method.length() || "(-".indexOf(caller.charAt(method.length())) >= 0);
+            return isMethod(caller, method);
+        }
+    }
+
+    /** An instruction of the method {@code caller} that reads a field. */
+    public record Read(String caller, String owner, String name) {
+
+        /** As {@link Call#isIn}. */
+        public boolean isIn(String method) {
+            return isMethod(caller, method);
         }
     }
 
@@ -133,6 +141,11 @@ public final class ClassFile {
         return new ClassFile(bytes);
     }
 
+    private static boolean isMethod(String caller, String method) {
+        return caller.startsWith(method)
+                && (caller.length() == method.length() || "(-".indexOf(caller.charAt(method.length())) >= 0);
+    }
+
     public static String fileOf(String name) {
         return name.replace('.', '/') + ".class";
     }
@@ -181,6 +194,48 @@ public final class ClassFile {
             });
         }
         return calls;
+    }
+
+    /** The instructions of all methods that read a field which holds an object. */
+    public List<Read> reads() {
+        List<Read> reads = new ArrayList<>();
+        for (Method method : methods) {
+            Instructions.forEachMember(method.code(), (constant, writes) -> {
+                if (!writes && ((Link) pool[constant]).tag() == FIELD) {
+                    Member field = member(constant);
+                    if (field.descriptor().startsWith("L")) {
+                        reads.add(new Read(
+                                method.name() + method.descriptor(),
+                                field.owner().replace('/', '.'),
+                                field.name()));
+                    }
+                }
+            });
+        }
+        return reads;
+    }
+
+    /** The lambdas, method references and constructor calls whose results this class assigns directly to a field. */
+    public List<Call> valuesOf(String field) {
+        List<Call> values = new ArrayList<>();
+        for (Method method : methods) {
+            List<Integer> constants = new ArrayList<>();
+            Instructions.forEachMember(method.code(), (constant, writes) -> {
+                if (writes && !constants.isEmpty() && member(constant).is(ownName, field)) {
+                    creation(method.name() + method.descriptor(), constants.getLast())
+                            .ifPresent(values::add);
+                }
+                constants.add(constant);
+            });
+        }
+        return values;
+    }
+
+    private Optional<Call> creation(String caller, int constant) {
+        return ((Link) pool[constant]).tag() == CALL_SITE
+                ? call(caller, callSite(constant))
+                : Optional.of(member(constant).calledBy(caller, ""))
+                        .filter(call -> call.name().equals("<init>"));
     }
 
     /** The call that stands for a lambda or a method reference; empty for any other call site. */

@@ -126,6 +126,10 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
         return own.id();
     }
 
+    boolean isDeclared() {
+        return own.isDeclared();
+    }
+
     ProgramCalls programCalls() {
         return programCalls;
     }

@@ -1,6 +1,7 @@
 package io.akkord.execution.call;
 
 import io.akkord.api.CurrentSession;
+import io.akkord.api.Session;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -111,6 +112,13 @@ public final class WorkflowThreads {
         Predicate<Set<Method>> isServed = stack -> !Collections.disjoint(stack, origins)
                 || (isParallel && stack.contains(PARALLEL) && sharesClass(stack, own));
         return (isParallel || !origins.isEmpty()) && workflowStacks().anyMatch(isServed);
+    }
+
+    /** Whether this thread runs a declared workflow method, or was started by one that still runs. */
+    public static boolean isInWorkflow() {
+        return CurrentSession.isBound()
+                ? Session.current() instanceof BodySession body && body.isDeclared()
+                : isStartedByWorkflow();
     }
 
     private static boolean hasWorkflows() {

@@ -15,6 +15,8 @@ import io.akkord.core.coordination.Reply;
 import io.akkord.core.coordination.Request;
 import io.akkord.core.coordination.Request.Phase;
 import io.akkord.execution.call.CommitBarrier;
+import io.akkord.execution.call.WorkflowThreads;
+import io.akkord.execution.operation.UnrecordedCallError;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -124,6 +126,9 @@ public final class CoordinationClient {
 
     /** Asks, and waits for the answer. When the time is over it is still the arbiter who says no: it may just have said yes. */
     Ticket answered(Ask ask, Duration wait) {
+        if (WorkflowThreads.isInWorkflow()) {
+            throw new UnrecordedCallError();
+        }
         // An interrupt at the barrier must not lose an item that is on its way back.
         if (ask.kind() != Ask.Kind.PUT_BACK) {
             CommitBarrier.await();

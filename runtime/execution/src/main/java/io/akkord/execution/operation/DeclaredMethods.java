@@ -51,6 +51,12 @@ public final class DeclaredMethods {
     /** Returns the operation that calls the declared method as this node has it. */
     OperationSpec locate(OperationSpec declared) {
         Method method = methodOf(declared);
+        declared.declaration()
+                .filter(Declaration::isWorkflow)
+                .flatMap(workflow -> StepCalls.refusalOf(workflow, method))
+                .ifPresent(refusal -> {
+                    throw new OperationMissingException(refusal);
+                });
         boolean isStatic = Modifier.isStatic(method.getModifiers());
         boolean needsInstance = !isStatic && declared.captured().length == 0 && !hasReceiverFirst(declared);
         return new OperationSpec(

@@ -119,6 +119,13 @@ public final class OperationEncoder implements ValueEncoder {
         OperationSpec spec = withClassFingerprint(operation, source, row);
         Declaration declaration =
                 kind == Task.Kind.CALL ? Declaration.of(operation).orElse(null) : null;
+        if (declaration != null && declaration.isWorkflow()) {
+            Declaration.methodOf(operation)
+                    .flatMap(method -> StepCalls.refusalOf(declaration, method))
+                    .ifPresent(refusal -> {
+                        throw new OperationRefusedException(refusal);
+                    });
+        }
         if (declaration != null && ClusterFeature.DECLARED_NAMES.isIn(clusterVersion())) {
             return declared(declaration, operation, spec);
         }

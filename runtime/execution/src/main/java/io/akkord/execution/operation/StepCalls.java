@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Refuses a pure function that calls a step, which would let the step be merged or repeated. Users write such lambdas, and
- * compilers generate them for some method references.
+ * Refuses a pure function or a workflow method that calls a step, which would let the step be merged or repeated. Users write such
+ * lambdas, and compilers generate them for some method references.
  */
 final class StepCalls {
 
@@ -56,12 +56,31 @@ final class StepCalls {
                 .or(() -> lambda == null ? Optional.empty() : stepInCapturedReferences(lambda))
                 .orElse(null);
         if (found != null) {
-            throw new OperationRefusedException("operation " + spec.displayName() + " calls the " + found.step()
+            throw new OperationRefusedException("operation " + spec.displayName() + " calls the "
+                    + found.step().orElseThrow()
                     + (found.caller().equals(function)
                             ? " directly"
                             : " in " + found.caller().shown())
                     + ", but " + use.ifCaller + (found.isInlined() ? ". A step must not be an inline function" : ""));
         }
+    }
+
+    /** Returns why a replay of a workflow method would repeat something that it has done. */
+    static Optional<String> refusalOf(Declaration workflow, Method method) {
+        Site site = new Site(method.getDeclaringClass(), method.getName() + Declaration.descriptorOf(method));
+        return StepSearch.fromWorkflow(site).map(found -> {
+            String place =
+                    found.caller().equals(site) ? "" : " in " + found.caller().shown();
+            return found.step()
+                    .map(step -> "the " + workflow + " calls the " + step + " as an ordinary method" + place
+                            + ", so each replay would run it again. Write Session.current().compute(Task.call("
+                            + found.callee().asReference() + ", ...)), or Task.run if it returns nothing"
+                            + (found.isInlined() ? ". A step must not be an inline function" : ""))
+                    .orElseGet(() -> "the " + workflow + " calls "
+                            + found.callee().type().getSimpleName() + "."
+                            + found.callee().method() + place + ". "
+                            + UnrecordedCallError.SHARED_OBJECTS);
+        });
     }
 
     /** An enum constant may have a body of its own, and a record may inherit its method from an interface. */

@@ -1,6 +1,11 @@
 package io.akkord.execution.operation;
 
+import io.akkord.api.Coordination;
+import io.akkord.api.FencedLock;
 import io.akkord.api.Operation;
+import io.akkord.api.SharedEvent;
+import io.akkord.api.SharedQueue;
+import io.akkord.api.SharedVariable;
 import io.akkord.api.internal.Declaration;
 import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.execution.bytecode.ClassFile;
@@ -16,30 +21,43 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Searches bytecode for a step that a method calls, either itself or through other methods. It follows all calls within the
- * method's root package, such as {@code com.example}, but only a few outside, so that it does not read whole libraries. It follows
- * the methods that the instructions name, and not those that override them. {@link #from} is thread-safe.
+ * method's root package, such as {@code com.example}, but only a few outside, so that it does not read whole libraries. A call also
+ * leads to every method of the root package that overrides the named one, and a field to the function that is assigned to it. The
+ * static methods are thread-safe.
  */
 final class StepSearch {
 
-    /** A step and the method that contains its call. */
-    record Found(Declaration step, Site caller, boolean isInlined) {}
+    /**
+     * A call and the method that contains it.
+     *
+     * @param step empty for a call of a shared object, which only the search of a workflow reports
+     */
+    record Found(Optional<Declaration> step, Site callee, Site caller, boolean isInlined) {}
 
     /** @param method the name and descriptor of a method, or only a name, which stands for all its variants */
     record Site(Class<?> type, String method) {
 
         String shown() {
-            return type.getName() + "." + method.split("\\(", 2)[0];
+            return type.getName() + "." + name();
+        }
+
+        String asReference() {
+            return type.getSimpleName() + "::" + name();
+        }
+
+        private String name() {
+            return method.split("\\(", 2)[0];
         }
     }
 
@@ -47,8 +65,11 @@ final class StepSearch {
     private record Code(
             Optional<ClassFile> file,
             List<ClassFile.Call> calls,
+            List<ClassFile.Read> reads,
             Set<String> inline,
-            Map<String, Optional<Found>> results) {}
+            Map<Query, Optional<Found>> results) {}
+
+    private record Query(String method, boolean isWorkflow) {}
 
     /** @param depth the number of successive calls outside the root package that lead to the method */
     private record Visit(Site site, int depth) {}
@@ -58,9 +79,9 @@ final class StepSearch {
     private static final int MOST_FOREIGN_CALLS = 3;
     private static final List<String> WITHOUT_STEPS = List.of("java.", "kotlin.", "scala.", "io.akkord.api.", "[");
 
-    /** Unrelated projects share some domains, whose root packages therefore have three names. */
-    private static final Pattern ROOT_PACKAGE = Pattern.compile(
-            "(?:(?:io|com)\\.git(?:hub|lab)|org\\.apache|io\\.akkord|com|org|net|edu|gov|dev|[a-z]{2})\\.[^.]+");
+    private static final Map<String, Class<?>> SHARED_OBJECTS = Stream.of(
+                    Coordination.class, FencedLock.class, SharedEvent.class, SharedQueue.class, SharedVariable.class)
+            .collect(Collectors.toMap(Class::getName, type -> type));
 
     private static final ClassValue<Code> KNOWN = new ClassValue<>() {
         @Override
@@ -69,85 +90,203 @@ final class StepSearch {
         }
     };
 
+    private final Site start;
+    private final boolean isWorkflow;
     private final Function<Class<?>, Code> code;
     private final StableNames names;
-    private final String root;
+    private final RootPackage root;
     private final Map<Site, Integer> depths = new HashMap<>();
     private final Queue<Visit> open = new ArrayDeque<>();
 
-    private StepSearch(Site start, Function<Class<?>, Code> code) {
+    private StepSearch(Site start, boolean isWorkflow, Function<Class<?>, Code> code) {
+        this.start = start;
+        this.isWorkflow = isWorkflow;
         this.code = code;
         this.names = new StableNames(start.type().getClassLoader());
-        this.root = rootOf(start.type());
-        depths.put(start, 0);
-        open.add(new Visit(start, 0));
+        this.root = new RootPackage(start.type());
     }
 
     static Optional<Found> from(Site start) {
+        return from(start, false);
+    }
+
+    /** Also finds the calls of locks, variables, queues and events. */
+    static Optional<Found> fromWorkflow(Site start) {
+        return from(start, true);
+    }
+
+    private static Optional<Found> from(Site start, boolean isWorkflow) {
         if (ClassFile.isOfShell(start.type().getName())) {
             // The shell redefines its classes in place.
             Map<Class<?>, Code> current = new HashMap<>();
-            return new StepSearch(start, type -> current.computeIfAbsent(type, StepSearch::read)).search();
+            return new StepSearch(start, isWorkflow, type -> current.computeIfAbsent(type, StepSearch::read)).search();
         }
         return KNOWN.get(start.type())
                 .results()
-                .computeIfAbsent(start.method(), _ -> new StepSearch(start, KNOWN::get).search());
+                .computeIfAbsent(
+                        new Query(start.method(), isWorkflow),
+                        _ -> new StepSearch(start, isWorkflow, KNOWN::get).search());
     }
 
     private Optional<Found> search() {
-        while (!open.isEmpty()) {
+        Visit first = new Visit(start, 0);
+        enqueue(first);
+        int descriptor = start.method().indexOf('(');
+        Optional<Found> found = descriptor < 0 || start.method().startsWith("lambda$")
+                ? Optional.empty()
+                : follow(
+                        first,
+                        new ClassFile.Call(
+                                start.method(),
+                                start.type().getName(),
+                                start.method().substring(0, descriptor),
+                                start.method().substring(descriptor),
+                                ""));
+        while (found.isEmpty() && !open.isEmpty()) {
             Visit caller = open.remove();
-            for (ClassFile.Call call : code.apply(caller.site().type()).calls()) {
-                Optional<Found> found = call.isIn(caller.site().method()) ? follow(caller, call) : Optional.empty();
-                if (found.isPresent()) {
-                    return found;
-                }
-            }
+            found = callsOf(caller)
+                    .flatMap(call -> follow(caller, call).stream())
+                    .findFirst();
         }
-        return Optional.empty();
+        return found;
+    }
+
+    private void enqueue(Visit next) {
+        if (next.depth() < depths.getOrDefault(next.site(), MOST_FOREIGN_CALLS + 1)) {
+            depths.put(next.site(), next.depth());
+            open.add(next);
+        }
+    }
+
+    /** The calls that may run while the method does. */
+    private Stream<ClassFile.Call> callsOf(Visit caller) {
+        Code own = code.apply(caller.site().type());
+        Stream<ClassFile.Call> inFields = own.reads().stream()
+                .filter(read -> caller.depth() == 0 && read.isIn(caller.site().method()) && mayHaveSteps(read.owner()))
+                .flatMap(read -> load(read.owner(), caller.site().type()).filter(root::contains).stream()
+                        .flatMap(owner -> code.apply(owner).file().stream())
+                        .flatMap(file -> file.valuesOf(read.name()).stream()))
+                .filter(value -> !createsOperation(caller, value));
+        return Stream.concat(
+                own.calls().stream()
+                        .filter(call -> call.isIn(caller.site().method()))
+                        .filter(call -> (mayHaveSteps(call.owner()) || isShared(call))
+                                && runsInPlace(caller, call, new HashSet<>())),
+                inFields);
+    }
+
+    private boolean isShared(ClassFile.Call call) {
+        return isWorkflow && SHARED_OBJECTS.containsKey(call.owner());
     }
 
     private Optional<Found> follow(Visit caller, ClassFile.Call call) {
-        Callee callee = mayHaveSteps(call) && runsInPlace(caller, call, new HashSet<>())
-                ? callee(caller, call).orElse(null)
-                : null;
-        if (callee == null) {
-            return Optional.empty();
+        if (isShared(call)) {
+            Site callee = new Site(Objects.requireNonNull(SHARED_OBJECTS.get(call.owner())), call.name());
+            return Optional.of(new Found(Optional.empty(), callee, caller.site(), false));
         }
-        Visit next = callee.visit();
-        if (!call.isInlined() && next.depth() < depths.getOrDefault(next.site(), MOST_FOREIGN_CALLS + 1)) {
-            depths.put(next.site(), next.depth());
-            open.add(next);
+        return callee(caller, call).stream()
+                .flatMap(named -> Stream.concat(Stream.of(named), dispatched(caller, call, named)))
+                .flatMap(callee -> enter(caller, callee, call.isInlined()).stream())
+                .findFirst();
+    }
+
+    private Optional<Found> enter(Visit caller, Callee callee, boolean isInlined) {
+        if (!isInlined) {
+            enqueue(callee.visit());
         }
         return callee.methods().stream()
                 .flatMap(method -> stepOf(method).stream())
                 .findFirst()
-                .map(step -> new Found(step, caller.site(), call.isInlined()));
+                .map(step -> new Found(Optional.of(step), callee.visit().site(), caller.site(), isInlined));
     }
 
-    private boolean mayHaveSteps(ClassFile.Call call) {
-        return WITHOUT_STEPS.stream().noneMatch(call.owner()::startsWith) && !names.isOfLibrary(call.owner());
+    /** The methods that a call may reach besides the one that it names. */
+    private Stream<Callee> dispatched(Visit caller, ClassFile.Call call, Callee named) {
+        Class<?> owner = load(call.owner(), caller.site().type()).orElseThrow();
+        if (call.name().equals("<init>")) {
+            return named.visit().depth() == 0 ? callbacksOf(owner) : Stream.empty();
+        }
+        boolean isSuperCall = owner == caller.site().type().getSuperclass()
+                && call.isIn(call.name())
+                && named.methods().stream().noneMatch(method -> Modifier.isAbstract(method.getModifiers()));
+        if (isSuperCall
+                || Modifier.isFinal(owner.getModifiers())
+                || named.methods().stream().noneMatch(StepSearch::isOverridable)) {
+            return Stream.empty();
+        }
+        return subtypesOf(owner, caller).flatMap(type -> implementations(type, call));
+    }
+
+    private static boolean isOverridable(Method method) {
+        return (method.getModifiers() & (Modifier.STATIC | Modifier.PRIVATE | Modifier.FINAL)) == 0;
+    }
+
+    /** A new object may be handed to the JDK, or be called through one of its interfaces, such as {@code Supplier}. */
+    private Stream<Callee> callbacksOf(Class<?> type) {
+        if (Operation.class.isAssignableFrom(type)) {
+            return Stream.empty();
+        }
+        return Stream.of(type.getInterfaces())
+                .filter(parent ->
+                        parent.getClassLoader() == null && parent.isAnnotationPresent(FunctionalInterface.class))
+                .flatMap(parent -> Stream.of(parent.getMethods()))
+                .filter(method -> Modifier.isAbstract(method.getModifiers()))
+                .flatMap(method -> implementations(
+                        type,
+                        new ClassFile.Call(
+                                "", type.getName(), method.getName(), Declaration.descriptorOf(method), "")));
+    }
+
+    /** The class's own code is visited too, because reflection does not show the bridge to a method with narrower types. */
+    private Stream<Callee> implementations(Class<?> type, ClassFile.Call call) {
+        List<Method> methods = resolve(type, call);
+        return Stream.concat(methods.stream().map(Method::getDeclaringClass), Stream.of(type))
+                .filter(root::contains)
+                .map(declaring ->
+                        new Callee(new Visit(new Site(declaring, call.name() + call.descriptor()), 0), methods));
+    }
+
+    /** Classes that exist only in memory, as in a source file that is run directly, are found where they are created. */
+    private Stream<Class<?>> subtypesOf(Class<?> owner, Visit caller) {
+        Stream<String> created = Stream.of(
+                        start.type().getNestHost(), start.type(), caller.site().type())
+                .filter(root::contains)
+                .flatMap(type -> code.apply(type).calls().stream())
+                .filter(call -> call.name().equals("<init>"))
+                .map(ClassFile.Call::owner);
+        return Stream.concat(root.subtypesOf(owner), created)
+                .distinct()
+                .filter(this::mayHaveSteps)
+                .flatMap(name -> load(name, start.type()).stream())
+                .filter(type -> type != owner && owner.isAssignableFrom(type));
+    }
+
+    private boolean mayHaveSteps(String type) {
+        return WITHOUT_STEPS.stream().noneMatch(type::startsWith) && !names.isOfLibrary(type);
     }
 
     private Optional<Callee> callee(Visit caller, ClassFile.Call call) {
-        if (!mayHaveSteps(call)) {
+        if (!mayHaveSteps(call.owner())) {
             return Optional.empty();
         }
         return load(call.owner(), caller.site().type()).map(owner -> {
             List<Method> methods = resolve(owner, call);
             Class<?> declaring = methods.isEmpty() ? owner : methods.getFirst().getDeclaringClass();
-            int depth = caller.depth() == 0 && rootOf(declaring).equals(root) ? 0 : caller.depth() + 1;
+            int depth = caller.depth() == 0 && root.contains(declaring) ? 0 : caller.depth() + 1;
             return new Callee(new Visit(new Site(declaring, call.name() + call.descriptor()), depth), methods);
         });
     }
 
     /** An operation usually gets a task of its own, which is checked when it is submitted. */
     private boolean runsInPlace(Visit caller, ClassFile.Call call, Set<Handover> traced) {
-        boolean createsOperation = !call.serializableAs().isEmpty()
+        return !createsOperation(caller, call) || applies(caller, file -> Handover.ofLambda(file, call), traced);
+    }
+
+    private static boolean createsOperation(Visit caller, ClassFile.Call call) {
+        return !call.serializableAs().isEmpty()
                 && load(call.serializableAs(), caller.site().type())
                         .map(Operation.class::isAssignableFrom)
                         .orElse(true);
-        return !createsOperation || applies(caller, file -> Handover.ofLambda(file, call), traced);
     }
 
     /** Whether a method applies an operation, or passes it to a helper that does. */
@@ -222,16 +361,10 @@ final class StepSearch {
         return KNOWN.get(method.getDeclaringClass()).inline().contains(method.getName());
     }
 
-    /** A package that does not begin with a domain has the empty root. */
-    private static String rootOf(Class<?> type) {
-        Matcher root = ROOT_PACKAGE.matcher(type.getPackageName());
-        return root.lookingAt() ? root.group() : "";
-    }
-
     private static Code read(Class<?> type) {
         byte[] bytes = ClassBytes.of(type.getClassLoader(), type.getName()).orElse(null);
         if (bytes == null) {
-            return new Code(Optional.empty(), List.of(), Set.of(), new ConcurrentHashMap<>());
+            return new Code(Optional.empty(), List.of(), List.of(), Set.of(), new ConcurrentHashMap<>());
         }
         Optional<ClassFile> file = parse(bytes);
         InlinedFunctions inlined = InlinedFunctions.in(bytes);
@@ -239,6 +372,7 @@ final class StepSearch {
                 file,
                 Stream.concat(file.stream().flatMap(each -> each.calls().stream()), inlined.calls().stream())
                         .toList(),
+                file.map(ClassFile::reads).orElse(List.of()),
                 inlined.declared(),
                 new ConcurrentHashMap<>());
     }

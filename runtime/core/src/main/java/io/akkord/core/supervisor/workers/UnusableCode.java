@@ -54,9 +54,7 @@ final class UnusableCode {
         String reason = lacksProgram
                 ? "its code cannot be loaded on " + cause + ". The graph resumes when the code is available again"
                 : "task " + state.graph().key(report.task())
-                        + (isUndecodable
-                                ? " has a value that cannot be decoded on "
-                                : " has an operation that is missing on ")
+                        + (isUndecodable ? " has a value that cannot be decoded on " : " has code that cannot run on ")
                         + cause
                         + ". The graph resumes when a worker starts with the previous code, or corrected code";
         refuse(session, row, reason);

@@ -202,7 +202,7 @@ class ChangedCodeTest {
         fails("new", 1, Failure.Note.MISSING_CODE);
 
         assertThat(bench.view().counts().failed()).isZero();
-        assertThat(message()).get().asString().contains("is missing on");
+        assertThat(message()).get().asString().contains("cannot run on");
         assertThat(bench.scheduler
                         .status(new GraphId("g"))
                         .attribute(AttributeKeys.REPLACEABLE)

@@ -1,0 +1,44 @@
+package io.akkord.execution.operation;
+
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The packages that count as one program, such as those below {@code com.example}. All that begin with no domain share one root. */
+final class RootPackage {
+
+    /** Unrelated projects share some domains, whose root packages therefore have three names. */
+    private static final Pattern NAME = Pattern.compile(
+            "(?:(?:io|com)\\.git(?:hub|lab)|org\\.apache|io\\.akkord|com|org|net|edu|gov|dev|[a-z]{2})\\.[^.]+");
+
+    private final Class<?> member;
+    private final String name;
+
+    RootPackage(Class<?> member) {
+        this.member = member;
+        this.name = nameOf(member);
+    }
+
+    private static String nameOf(Class<?> type) {
+        Matcher root = NAME.matcher(type.getPackageName());
+        return root.lookingAt() ? root.group() : "";
+    }
+
+    boolean contains(Class<?> type) {
+        return type.getClassLoader() != null && nameOf(type).equals(name);
+    }
+
+    /** Returns the names of the program's classes that extend or implement a type. */
+    Stream<String> subtypesOf(Class<?> type) {
+        // Large libraries begin with no domain too, and are not read.
+        boolean isBeside = contains(type)
+                && Objects.equals(
+                        type.getProtectionDomain().getCodeSource(),
+                        member.getProtectionDomain().getCodeSource());
+        return (isBeside ? Stream.of(member, type) : Stream.of(member))
+                .map(each -> name.isEmpty() ? each.getPackageName().split("\\.", 2)[0] : name)
+                .distinct()
+                .flatMap(tree -> Subtypes.in(member, tree).of(type.getName()).stream());
+    }
+}
