@@ -64,6 +64,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Akkord's actors on one actor system: those that the node's cluster roles ask for. */
@@ -83,6 +84,10 @@ public final class NodeRuntime implements AutoCloseable {
     private final @Nullable TransferServer ownTransferServer;
     private final LatestWorkers workers = new LatestWorkers();
     private final AbandonedGraphs leftovers;
+
+    /** For what outlives this object, because a host that breaks is replaced. */
+    private final AtomicReference<@Nullable WorkerHost> latestHost;
+
     private final UncommittedEvents uncommitted;
     private final ClusterVersions versions;
     private final Optional<GraphIndex> index;
@@ -100,8 +105,12 @@ public final class NodeRuntime implements AutoCloseable {
         this.system = system;
         this.settings = settings;
         this.leftovers = leftovers;
+        this.latestHost = before.map(earlier -> earlier.latestHost).orElseGet(AtomicReference::new);
+        AtomicReference<@Nullable WorkerHost> latest = latestHost;
+        latest.set(host.orElse(null));
         this.uncommitted = before.map(earlier -> earlier.uncommitted)
-                .orElseGet(() -> new UncommittedEvents(graph -> host.ifPresent(worker -> worker.discard(graph))));
+                .orElseGet(() -> new UncommittedEvents(
+                        graph -> Optional.ofNullable(latest.get()).ifPresent(worker -> worker.discard(graph))));
         this.roles = Set.copyOf(system.settings().config().getStringList("akka.cluster.roles"));
         this.index = roles.contains(NodeSettings.COORDINATOR) ? Optional.of(JournalIndex.of(system)) : Optional.empty();
         before.ifPresent(earlier -> ClusterVersions.get(system).follow(earlier.versions));
@@ -135,7 +144,9 @@ public final class NodeRuntime implements AutoCloseable {
                         system,
                         gateway,
                         settings.transfer().handshake(),
-                        () -> host.filter(WorkerHost::runsThisThread).isPresent()));
+                        () -> Optional.ofNullable(latest.get())
+                                .filter(WorkerHost::runsThisThread)
+                                .isPresent()));
         host.ifPresent(worker -> worker.sessions().comeFrom(session::forTask, uncommitted::awaitCommit));
         host.ifPresent(worker -> worker.permits().comeFrom(session::newCoordinationClient));
         WorkerRole.Events events = new WorkerRole.Events(registered, orphaned, askedToLeave);
@@ -290,6 +301,11 @@ public final class NodeRuntime implements AutoCloseable {
     /** A session on the cluster that the node belongs to. */
     public ClusterSession session() {
         return session;
+    }
+
+    /** Gives this reason to all who wait for the session or use it later. */
+    public void fail(String why) {
+        session.fail(why);
     }
 
     /** Whether this node has the lowest address of the coordinators, and so reports what only one of them should. */

@@ -8,6 +8,7 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import io.akkord.actors.inline.JournalInlineResults;
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.explain.Explainer;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.Recipient;
@@ -56,10 +57,10 @@ public final class JournalExplanations {
         CurrentEventsByPersistenceIdQuery journal =
                 PersistenceQuery.get(system).getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, readJournal);
         String id = GraphHistories.idOf(graph);
-        Source.range(0, (int) ((lastEvent - firstEvent) / STRETCH))
-                .flatMapConcat(n -> journal.currentEventsByPersistenceId(
-                        id, firstEvent + n * STRETCH, Math.min(lastEvent, firstEvent + (n + 1) * STRETCH - 1)))
-                .runWith(Sink.fold(new Reading(task, present), this::add), system)
+        Stages.detach(Source.range(0, (int) ((lastEvent - firstEvent) / STRETCH))
+                        .flatMapConcat(n -> journal.currentEventsByPersistenceId(
+                                id, firstEvent + n * STRETCH, Math.min(lastEvent, firstEvent + (n + 1) * STRETCH - 1)))
+                        .runWith(Sink.fold(new Reading(task, present), this::add), system))
                 .whenComplete(
                         (reading, error) -> client.tell(reply(reading == null ? null : reading.explainer, error)));
     }

@@ -9,6 +9,7 @@ import akka.stream.javadsl.Sink;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.chain.RecordDecoder;
@@ -37,11 +38,11 @@ public record LiveJournal(ActorSystem<?> system, JournalBackend backend) {
 
     CompletionStage<AdminReply> histories(String behind) {
         long now = System.currentTimeMillis();
-        return PersistenceQuery.get(system)
-                .getReadJournalFor(CurrentPersistenceIdsQuery.class, backend.readJournal())
-                .currentPersistenceIds()
-                .filter(id -> id.compareTo(behind) > 0)
-                .runWith(Sink.seq(), system)
+        return Stages.detach(PersistenceQuery.get(system)
+                        .getReadJournalFor(CurrentPersistenceIdsQuery.class, backend.readJournal())
+                        .currentPersistenceIds()
+                        .filter(id -> id.compareTo(behind) > 0)
+                        .runWith(Sink.seq(), system))
                 .thenApply(ids -> new AdminReply.Histories(
                         ids.stream().sorted().limit(PAGE_IDS).toList(), ids.size() > PAGE_IDS, Optional.of(now)));
     }
@@ -100,11 +101,11 @@ public record LiveJournal(ActorSystem<?> system, JournalBackend backend) {
     }
 
     private CompletionStage<List<EventEnvelope>> read(String history, long from, long to, int most) {
-        return PersistenceQuery.get(system)
+        return Stages.detach(PersistenceQuery.get(system)
                 .getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, backend.readJournal())
                 .currentEventsByPersistenceId(history, from, to)
                 .take(most)
-                .runWith(Sink.seq(), system);
+                .runWith(Sink.seq(), system));
     }
 
     /** Gives the time of a graph's first event, or 0 if that cannot be read. */

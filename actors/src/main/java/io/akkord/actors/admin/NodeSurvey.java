@@ -16,6 +16,7 @@ import io.akkord.actors.membership.WorkerDirectory;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.protocol.DirectoryCommand;
@@ -70,7 +71,7 @@ record NodeSurvey(ActorSystem<?> system) {
     }
 
     private CompletionStage<List<NodeReport.Lease>> leases(ActorRef<DirectoryCommand> directory) {
-        return AskPattern.ask(directory, WorkerDirectory.GetLeases::new, PATIENCE, system.scheduler());
+        return Stages.detach(AskPattern.ask(directory, WorkerDirectory.GetLeases::new, PATIENCE, system.scheduler()));
     }
 
     CompletionStage<AdminReply> raiseVersion(ActorRef<DirectoryCommand> directory) {
@@ -126,8 +127,8 @@ record NodeSurvey(ActorSystem<?> system) {
     /** Fails if the node does not answer, or is of a release without an endpoint. */
     CompletionStage<AdminReply> ask(Address node, Function<ActorRef<AdminReply>, AdminCommand> question) {
         return AdminLookup.of(system, node)
-                .thenCompose(endpoint -> AskPattern.<AdminCommand, AdminReply>ask(
-                        endpoint.orElseThrow(), question::apply, PATIENCE, system.scheduler()));
+                .thenCompose(endpoint -> Stages.detach(AskPattern.<AdminCommand, AdminReply>ask(
+                        endpoint.orElseThrow(), question::apply, PATIENCE, system.scheduler())));
     }
 
     private CompletionStage<Optional<NodeReport.Load>> load(Address node) {

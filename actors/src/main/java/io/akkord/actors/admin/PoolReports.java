@@ -13,6 +13,7 @@ import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.statistics.Statistics;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.allocation.PoolUse;
 import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
@@ -111,11 +112,11 @@ public final class PoolReports implements Extension {
 
     private CompletionStage<AdminReply> ask(Address node, boolean withHistory) {
         return AdminLookup.of(system, node)
-                .thenCompose(endpoint -> AskPattern.<AdminCommand, AdminReply>ask(
+                .thenCompose(endpoint -> Stages.detach(AskPattern.<AdminCommand, AdminReply>ask(
                         endpoint.orElseThrow(),
                         replyTo -> new AdminCommand.GetPools(false, withHistory, replyTo),
                         NodeSurvey.PATIENCE,
-                        system.scheduler()))
+                        system.scheduler())))
                 .exceptionally(silence -> new AdminReply.Failed(
                         "the coordinator at " + Addresses.of(node) + " did not report its pools; try again"));
     }

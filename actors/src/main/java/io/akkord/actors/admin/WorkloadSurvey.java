@@ -14,6 +14,7 @@ import io.akkord.actors.statistics.GraphMetrics;
 import io.akkord.actors.statistics.Statistics;
 import io.akkord.actors.statistics.WorkerMetrics;
 import io.akkord.api.AkkordException;
+import io.akkord.api.internal.concurrent.Stages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,11 +58,11 @@ record WorkloadSurvey(ActorSystem<?> system, Supplier<Optional<WorkerMetrics>> w
 
     private CompletionStage<Workload> ask(Member member, long targetMillis) {
         return AdminLookup.of(system, member.address())
-                .thenCompose(endpoint -> AskPattern.<AdminCommand, AdminReply>ask(
+                .thenCompose(endpoint -> Stages.detach(AskPattern.<AdminCommand, AdminReply>ask(
                         endpoint.orElseThrow(),
                         replyTo -> new AdminCommand.GetWorkload(targetMillis, false, replyTo),
                         NodeSurvey.PATIENCE,
-                        system.scheduler()))
+                        system.scheduler())))
                 .handle((reply, olderOrBusy) -> reply instanceof Workload told ? told : silent(member, reply));
     }
 

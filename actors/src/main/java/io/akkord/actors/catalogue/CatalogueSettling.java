@@ -8,6 +8,8 @@ import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.api.internal.concurrent.Delays;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
 import java.time.Duration;
@@ -50,7 +52,7 @@ public final class CatalogueSettling {
     private static CompletionStage<Boolean> prune(ActorRef<CatalogueCommand> catalogue) {
         CompletableFuture<Boolean> pruned = new CompletableFuture<>();
         catalogue.tell(new GraphCatalogue.PruneNow(pruned));
-        return pruned.completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        return Delays.completeOnTimeout(pruned, false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static boolean isWhole(ActorSystem<?> system) {
@@ -64,11 +66,11 @@ public final class CatalogueSettling {
     }
 
     private static CompletionStage<Void> ask(ActorSystem<?> system, ActorRef<CatalogueCommand> catalogue) {
-        return AskPattern.<CatalogueCommand, CatalogueReply>ask(
+        return Stages.detach(AskPattern.<CatalogueCommand, CatalogueReply>ask(
                         catalogue,
                         asker -> new CatalogueCommand.ListGraphs(ActorRecipient.of(asker)),
                         PATIENCE,
-                        system.scheduler())
+                        system.scheduler()))
                 .handle((reply, late) -> null);
     }
 }

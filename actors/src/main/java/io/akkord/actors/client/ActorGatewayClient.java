@@ -3,6 +3,7 @@ package io.akkord.actors.client;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.access.Pass;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.execution.client.GatewayClient;
@@ -34,7 +35,7 @@ final class ActorGatewayClient extends GatewayClient {
         super(RealClientRuntime.INSTANCE, patience, pass);
         this.patience = patience;
         this.gateways = new ActorGateways(system, gateways, this::refuse);
-        system.getWhenTerminated().thenRun(this::askAgain);
+        Stages.detach(system.getWhenTerminated()).thenRun(this::askAgain);
     }
 
     @Override
@@ -59,7 +60,7 @@ final class ActorGatewayClient extends GatewayClient {
 
     void moveTo(ActorSystem<?> system, List<ActorRef<GatewayCommand>> others) {
         gateways = new ActorGateways(system, others, this::refuse);
-        system.getWhenTerminated().thenRun(this::askAgain);
+        Stages.detach(system.getWhenTerminated()).thenRun(this::askAgain);
         delegates.values().forEach(each -> each.moveTo(system, gateways.guarded()));
     }
 
@@ -71,7 +72,7 @@ final class ActorGatewayClient extends GatewayClient {
 
     /** There will be no other actor system after the present one. */
     void endWithSystem() {
-        system().getWhenTerminated().thenRun(() -> end("the actor system of this session has ended"));
+        Stages.detach(system().getWhenTerminated()).thenRun(() -> end("the actor system of this session has ended"));
     }
 
     ActorSystem<?> system() {
@@ -84,7 +85,7 @@ final class ActorGatewayClient extends GatewayClient {
     }
 
     @Override
-    protected void end(String why) {
+    public void end(String why) {
         super.end(why);
         delegates.values().forEach(each -> each.end(why));
     }

@@ -136,8 +136,6 @@ final class ActorGateways implements Gateways {
             int way, Function<Recipient<ClientReply>, GatewayCommand> question, Duration tryTime) {
         CompletionStage<Void> met = knock.met();
         return Replies.<ClientReply>ask(system, client -> tell(way, question.apply(ActorRecipient.of(client))), tryTime)
-                .toCompletableFuture()
-                .minimalCompletionStage()
                 .thenCompose(reply -> afterMeeting(met, reply));
     }
 

@@ -254,6 +254,12 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
         return cancelCalls();
     }
 
+    /** Gives this reason to all who wait for an answer or ask later. */
+    public void fail(String why) {
+        gateway.end(why);
+        patient.end(why);
+    }
+
     @Override
     public void close() {
         gateway.close();

@@ -10,6 +10,7 @@ import akka.actor.typed.ExtensionId;
 import com.typesafe.config.Config;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.serialization.Replies;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.link.Route;
 import io.akkord.core.protocol.Recipient;
 import io.akkord.execution.handshake.Connection;
@@ -104,7 +105,7 @@ public final class DirectConnections implements Extension, OtherProtocol {
     private DirectConnections(ActorSystem<?> system) {
         this.resolver = ActorRefResolver.get(system);
         this.system = system;
-        system.getWhenTerminated().thenAccept(done -> close());
+        Stages.detach(system.getWhenTerminated()).thenAccept(done -> close());
     }
 
     private void later(Duration delay, Runnable task) {
@@ -157,7 +158,7 @@ public final class DirectConnections implements Extension, OtherProtocol {
                                     (graph, task) -> Optional.empty(),
                                     MOST_OF_A_CLIENT));
             own.speakToo(this);
-            system.getWhenTerminated().thenAccept(done -> own.close());
+            Stages.detach(system.getWhenTerminated()).thenAccept(done -> own.close());
             start(host.get(), own.port(), handshake);
         } catch (IOException e) {
             system.log().info("this client has no direct connections to coordinators: {}", e.toString());

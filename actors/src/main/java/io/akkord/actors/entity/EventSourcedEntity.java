@@ -29,6 +29,7 @@ import akka.persistence.typed.internal.StashState;
 import akka.persistence.typed.internal.VersionVector;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.scaladsl.Effect;
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.persistence.chain.DirectWrite;
 import java.util.Objects;
 import java.util.UUID;
@@ -171,6 +172,7 @@ public final class EventSourcedEntity<C, E, S> extends ExtensibleBehavior<Object
 
     @Override
     public Behavior<Object> receive(TypedActorContext<Object> same, Object message) {
+        HeapReserve.awaitRoom();
         if (message instanceof JournalProtocol.Response response) {
             return pass(new InternalProtocol.JournalResponse(response));
         }

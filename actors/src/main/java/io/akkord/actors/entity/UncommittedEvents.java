@@ -2,6 +2,7 @@ package io.akkord.actors.entity;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.ChainPosition;
 import java.util.List;
@@ -145,7 +146,7 @@ public final class UncommittedEvents {
         if (closing == null) {
             closing = holders == 0
                     ? CompletableFuture.allOf()
-                    : new CompletableFuture<Void>().completeOnTimeout(null, CLOSING_SECONDS, TimeUnit.SECONDS);
+                    : Delays.completeOnTimeout(new CompletableFuture<Void>(), null, CLOSING_SECONDS, TimeUnit.SECONDS);
         }
         return closing;
     }

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.entity.UncommittedEvents;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.supervisor.RefusingReplies;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.coordination.Ask;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
@@ -106,7 +107,8 @@ public final class RequestBarrier extends BehaviorInterceptor<GatewayCommand, Ga
                 .thenApply(isCommitted -> isCommitted ? Verdict.PASS : Verdict.REFUSE)
                 .toCompletableFuture();
         if (!verdict.isDone()) {
-            CompletableFuture<Void> _ = verdict.completeOnTimeout(Verdict.DROP, DROP_AFTER_SECONDS, TimeUnit.SECONDS)
+            CompletableFuture<Void> _ = Delays.completeOnTimeout(
+                            verdict, Verdict.DROP, DROP_AFTER_SECONDS, TimeUnit.SECONDS)
                     .thenRun(() -> self.tell(new Settled()));
         }
         delayed.add(new Delayed(request, verdict));

@@ -4,6 +4,8 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.AskPattern;
 import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.api.internal.concurrent.Delays;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.access.Action;
 import io.akkord.core.access.Caller;
 import io.akkord.core.access.Quota;
@@ -29,7 +31,7 @@ record RemoteAccessCheck(ActorRef<GatewayCommand> gateway, ActorRef<CatalogueCom
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     /** A client may have the result of its last graph before the catalogue has heard of the end. */
-    private static final Executor AFTER_A_MOMENT = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+    private static final Executor AFTER_A_MOMENT = Delays.executor(1, TimeUnit.SECONDS);
 
     /** @param lasts whether the same request may pass again without an inquiry */
     record Verdict(Optional<String> refusal, boolean lasts) {
@@ -74,12 +76,12 @@ record RemoteAccessCheck(ActorRef<GatewayCommand> gateway, ActorRef<CatalogueCom
      * takes the next number, whoever has paused the stream.
      */
     private CompletionStage<ClientReply> describeOwned(String graph, boolean mayBeNew) {
-        return AskPattern.<GatewayCommand, ClientReply>ask(
+        return Stages.detach(AskPattern.<GatewayCommand, ClientReply>ask(
                         gateway,
                         self -> new GatewayCommand.ToGraph(
                                 graph, new GraphCommand.DescribeGraph(ActorRecipient.of(self))),
                         PATIENCE,
-                        scheduler)
+                        scheduler))
                 .thenCompose(reply -> StreamOwnership.roundBefore(graph)
                         .filter(before -> hasTasks(reply, 1) || (mayBeNew && hasTasks(reply, 0)))
                         .map(before -> describeOwned(before, false))
@@ -111,12 +113,12 @@ record RemoteAccessCheck(ActorRef<GatewayCommand> gateway, ActorRef<CatalogueCom
     }
 
     private CompletionStage<Verdict> admission(Caller caller, String graph) {
-        return AskPattern.<CatalogueCommand, CatalogueReply>ask(
+        return Stages.detach(AskPattern.<CatalogueCommand, CatalogueReply>ask(
                         catalogue,
                         self -> new CatalogueCommand.AdmitGraph(
                                 graph, caller.name(), quota(caller), ActorRecipient.of(self)),
                         PATIENCE,
-                        scheduler)
+                        scheduler))
                 .thenApply(reply -> reply instanceof CatalogueReply.Unusable unusable
                         ? Verdict.refused(unusable.message())
                         : new Verdict(((CatalogueReply.Admission) reply).refusal(), true));

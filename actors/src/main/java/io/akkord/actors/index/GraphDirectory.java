@@ -12,6 +12,8 @@ import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
+import io.akkord.api.internal.concurrent.Delays;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.admin.GraphListing;
 import io.akkord.core.admin.GraphPage;
 import io.akkord.core.admin.GraphSummary;
@@ -136,11 +138,11 @@ public final class GraphDirectory {
 
     /** The catalogue also knows the graphs that the index lacks while it is built, or that a damaged journal has lost. */
     private Stream<String> catalogued() {
-        CatalogueReply reply = await(AskPattern.<CatalogueCommand, CatalogueReply>ask(
+        CatalogueReply reply = await(Stages.detach(AskPattern.<CatalogueCommand, CatalogueReply>ask(
                 node.catalogue(),
                 asker -> new CatalogueCommand.ListGraphs(ActorRecipient.of(asker)),
                 INDEX_WITHIN,
-                system.scheduler()));
+                system.scheduler())));
         if (reply instanceof CatalogueReply.Listing all) {
             return Stream.concat(all.open().stream(), all.closed().stream());
         }
@@ -224,8 +226,7 @@ public final class GraphDirectory {
     }
 
     private static <T> T await(CompletionStage<T> stage) {
-        return Results.await(stage.toCompletableFuture()
-                .thenApply(value -> value)
-                .orTimeout(INDEX_WITHIN.toSeconds(), TimeUnit.SECONDS));
+        return Results.await(Delays.orTimeout(
+                stage.toCompletableFuture().thenApply(value -> value), INDEX_WITHIN.toSeconds(), TimeUnit.SECONDS));
     }
 }

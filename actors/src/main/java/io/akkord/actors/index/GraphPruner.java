@@ -9,6 +9,7 @@ import io.akkord.actors.entity.CheckpointOperations;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.catalogue.Catalogue;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.StatusReport;
@@ -295,6 +296,6 @@ public final class GraphPruner {
     }
 
     private static <T> CompletionStage<T> patiently(CompletionStage<T> stage) {
-        return stage.toCompletableFuture().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return Delays.orTimeout(stage.toCompletableFuture(), PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -9,6 +9,7 @@ import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.name.PrunedGraph;
 import io.akkord.core.name.RestingGraph;
@@ -194,7 +195,7 @@ public final class IndexEntry {
         if (answer == null) {
             answer = lookUp().toCompletableFuture();
             if (settings.storage().backend().isShared()) {
-                answer = answer.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                answer = Delays.orTimeout(answer, PATIENCE_SECONDS, TimeUnit.SECONDS);
             }
             asked = answer;
             backlog.repeatAfter(answer, command);

@@ -14,6 +14,7 @@ import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.name.RestingGraph;
@@ -22,8 +23,8 @@ import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.requests.HeldRequests;
-import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.execution.clock.AwakeClock;
+import io.akkord.execution.space.SpaceGauge;
 import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.store.GraphIndex;
 import java.time.Duration;
@@ -128,7 +129,7 @@ public final class RestingSupervisor {
                 return mayBegin(command) ? checkIfNew() : start(command instanceof GraphCommand.NewGraph);
             }
             context.pipeToSelf(
-                    lookUp().toCompletableFuture().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS),
+                    Delays.orTimeout(lookUp().toCompletableFuture(), PATIENCE_SECONDS, TimeUnit.SECONDS),
                     (found, error) -> new LookedUp(error == null ? found : Optional.empty()));
             return lookingUp();
         });

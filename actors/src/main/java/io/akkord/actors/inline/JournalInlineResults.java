@@ -6,6 +6,7 @@ import akka.persistence.query.PersistenceQuery;
 import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.InlineBatch;
 import io.akkord.persistence.chain.JournalRecord;
@@ -100,13 +101,12 @@ public final class JournalInlineResults {
             return;
         }
         CurrentEventsByPersistenceIdQuery query = journal.get();
-        CompletableFuture<Map<Long, InlineBatch>> read = Source.from(stretches(events))
+        CompletableFuture<Map<Long, InlineBatch>> read = Stages.detach(Source.from(stretches(events))
                 .flatMapConcat(
                         stretch -> query.currentEventsByPersistenceId(persistenceId, stretch.from(), stretch.to()))
                 .runWith(
                         Sink.<Map<Long, InlineBatch>, EventEnvelope>fold(new HashMap<>(), JournalInlineResults::add),
-                        system)
-                .toCompletableFuture();
+                        system));
         for (long event : events) {
             kept.put(event, read.thenApply(all -> all.getOrDefault(event, InlineBatch.NONE)));
         }

@@ -96,7 +96,7 @@ public final class MeasurementReporter extends AbstractBehavior<MeasurementComma
     @Override
     public Receive<MeasurementCommand> createReceive() {
         return newReceiveBuilder()
-                .onMessage(Tick.class, look -> onLook())
+                .onMessage(Tick.class, look -> onTick())
                 .onMessage(MeasurementCommand.Keep.class, this::onKeep)
                 .onMessage(Seen.class, this::onSeen)
                 .onMessage(Found.class, this::onFound)
@@ -115,6 +115,15 @@ public final class MeasurementReporter extends AbstractBehavior<MeasurementComma
             send(found.coordinator(), found.lines());
         }
         return this;
+    }
+
+    /** A missing measurement is not worth a new actor system. */
+    private Behavior<MeasurementCommand> onTick() {
+        try {
+            return onLook();
+        } catch (OutOfMemoryError _) {
+            return this;
+        }
     }
 
     private Behavior<MeasurementCommand> onLook() {

@@ -7,6 +7,7 @@ import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Member;
 import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Cluster;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.message.Build;
 import java.time.Duration;
 import java.util.Set;
@@ -91,7 +92,8 @@ public final class Addresses {
      * "not found" when it drops a message for a node that it cannot reach.
      */
     public static CompletionStage<?> ping(ActorSystem<?> system, Address node, Duration timeout) {
-        return Adapter.toClassic(system).actorSelection(node + "/system").resolveOne(timeout);
+        return Stages.detach(
+                Adapter.toClassic(system).actorSelection(node + "/system").resolveOne(timeout));
     }
 
     /** Path of one of our actors on a node. */

@@ -13,6 +13,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.Patterns;
 import com.typesafe.config.Config;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.message.Build;
 import io.akkord.core.protocol.GatewayCommand;
 import java.time.Duration;
@@ -97,7 +98,7 @@ public final class VersionAnnouncement {
     /** One of our actors on a node of any build; empty if it has none of that name. Fails if the node does not answer. */
     public static CompletionStage<Optional<ActorPath>> find(ActorSystem<?> system, Address node, String name) {
         ActorSelection place = Adapter.toClassic(system).actorSelection(Addresses.path(node, name));
-        return Patterns.ask(place, new Identify(name), PATIENCE)
+        return Stages.detach(Patterns.ask(place, new Identify(name), PATIENCE))
                 .thenApply(answer -> ((ActorIdentity) answer).getActorRef().map(akka.actor.ActorRef::path))
                 .thenCompose(found -> found.isPresent()
                         ? CompletableFuture.completedStage(found)

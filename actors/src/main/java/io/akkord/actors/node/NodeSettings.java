@@ -2,14 +2,15 @@ package io.akkord.actors.node;
 
 import io.akkord.actors.access.AccessPolicy;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.core.access.AdmissionPolicy;
 import io.akkord.core.allocation.Pools;
 import io.akkord.core.load.GraphOrdering;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.space.SpaceLimits;
-import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.handshake.Handshake;
+import io.akkord.execution.space.SpaceGauge;
 import io.akkord.execution.transfer.PortRange;
 import io.akkord.persistence.store.JournalBackend;
 import java.io.IOException;
@@ -201,7 +202,18 @@ public record NodeSettings(
 
         /** The space of where coordinators write on this machine. */
         public SpaceGauge coordinatorSpace() {
-            return backend.isShared() ? spaceBeside() : spaceBeside(journal, snapshots);
+            return backend.isShared()
+                    ? spaceBeside()
+                    : spaceBeside(journal, snapshots)
+                            .withBallast(journal.resolveSibling(journal.getFileName() + ".ballast"));
+        }
+
+        /** On a coordinator's disk, spilling must also leave what it needs to admit new graphs. */
+        public DiskReserve spillReserve() {
+            boolean isShared = Stream.concat(Stream.of(journal, snapshots), checkpoints.directory().stream())
+                    .anyMatch(directory -> SpaceGauge.mayShareDisk(directory, spill));
+            long needed = isShared ? limits.admission() : limits.dispatch();
+            return new DiskReserve(spill, needed + Math.max(needed / 4, limits.dispatch()), limits.dispatch());
         }
     }
 }

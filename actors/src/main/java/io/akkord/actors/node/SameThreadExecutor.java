@@ -1,5 +1,6 @@
 package io.akkord.actors.node;
 
+import io.akkord.api.internal.memory.HeapReserve;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -32,7 +33,7 @@ public final class SameThreadExecutor extends AbstractExecutorService {
 
     private final Set<Chain> chains = ConcurrentHashMap.newKeySet();
 
-    private final Thread monitor = new Thread(this::watch, "akkord-actor-monitor");
+    private final Thread monitor = new Thread(() -> HeapReserve.retry(this::watch), "akkord-actor-monitor");
     private volatile boolean isWatching;
     private volatile boolean wasUsed;
 
@@ -57,10 +58,11 @@ public final class SameThreadExecutor extends AbstractExecutorService {
 
         @Override
         public void run() {
+            HeapReserve.awaitRoom();
             Chain outer = PRESENT.get();
-            PRESENT.set(this);
-            chains.add(this);
             try {
+                PRESENT.set(this);
+                chains.add(this);
                 Runnable next = first;
                 for (int count = 1; next != null; count++) {
                     begun = count;
@@ -80,7 +82,19 @@ public final class SameThreadExecutor extends AbstractExecutorService {
 
         void release() {
             for (Runnable task = followers.poll(); task != null && !pool.isShutdown(); task = followers.poll()) {
-                pool.execute(new Chain(task));
+                pass(task);
+            }
+        }
+
+        /** Nobody else knows the task any more. */
+        private void pass(Runnable task) {
+            while (true) {
+                try {
+                    pool.execute(new Chain(task));
+                    return;
+                } catch (OutOfMemoryError _) {
+                    HeapReserve.backOff();
+                }
             }
         }
     }

@@ -6,8 +6,10 @@ import akka.actor.Scheduler;
 import akka.actor.SchedulerException;
 import akka.event.LoggingAdapter;
 import com.typesafe.config.Config;
+import io.akkord.api.internal.memory.HeapReserve;
 import java.io.Closeable;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadFactory;
@@ -38,6 +40,10 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
     private final long tickNanos;
     private final long origin = System.nanoTime();
     private final TreeSet<Timer> timers = new TreeSet<>();
+
+    /** The timers that the scheduler's thread has yet to fire, also if it has run out of memory meanwhile. */
+    private final Deque<Timer> due = new ArrayDeque<>();
+
     private final Thread thread;
     private long nextNumber;
     private long wakesAt;
@@ -48,7 +54,7 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
         this.log = log;
         this.tickNanos =
                 Math.max(1, config.getDuration("akka.scheduler.tick-duration").toNanos());
-        this.thread = threads.newThread(this::run);
+        this.thread = threads.newThread(() -> HeapReserve.retry(this::run));
         thread.start();
     }
 
@@ -163,24 +169,27 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
     }
 
     private void run() {
-        List<Timer> due = new ArrayList<>();
         while (!closed) {
-            long until = takeDue(due);
+            HeapReserve.awaitRoom();
+            long until = takeDue();
             if (due.isEmpty()) {
                 Thread.interrupted();
                 LockSupport.parkNanos(this, until - now());
             }
-            due.forEach(TicklessScheduler::fire);
-            due.clear();
+            while (!due.isEmpty()) {
+                fire(due.getFirst());
+                due.removeFirst();
+            }
         }
     }
 
     /** Returns the time of the next wake-up. It is kept when its timer is cancelled, so that short-lived timers do not each wake the thread. */
-    private long takeDue(List<Timer> due) {
+    private long takeDue() {
         synchronized (timers) {
             long now = now();
             while (!timers.isEmpty() && timers.first().deadline <= now) {
-                due.add(timers.pollFirst());
+                due.add(timers.first());
+                timers.pollFirst();
             }
             long first = timers.isEmpty() ? Long.MAX_VALUE : roundedUp(timers.first().deadline);
             wakesAt = wakesAt > now ? Math.min(wakesAt, first) : first;
@@ -191,7 +200,7 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
     private static void fire(Timer timer) {
         try {
             timer.executor.execute(timer.periodNanos > 0 ? timer : timer.task);
-        } catch (RuntimeException | OutOfMemoryError e) {
+        } catch (RuntimeException e) {
             timer.executor.reportFailure(e);
         }
     }

@@ -49,13 +49,16 @@ public final class Replies implements Extension {
      */
     public static <R> CompletionStage<R> ask(ActorSystem<?> system, Consumer<ActorRef<R>> question, Duration timeout) {
         return AskPattern.<Object, R>ask(
-                system.registerExtension(Id.INSTANCE).target,
-                replyTo -> {
-                    question.accept(replyTo);
-                    return Done.done();
-                },
-                timeout,
-                system.scheduler());
+                        system.registerExtension(Id.INSTANCE).target,
+                        replyTo -> {
+                            question.accept(replyTo);
+                            return Done.done();
+                        },
+                        timeout,
+                        system.scheduler())
+                .toCompletableFuture()
+                // The callbacks of this copy run in the thread that answers, and not on the common pool.
+                .minimalCompletionStage();
     }
 
     public static <R> void send(ActorRef<R> asker, R reply) {

@@ -14,7 +14,7 @@ import io.akkord.core.supervisor.decision.DeployPolicy;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.host.IdleSupervisorRetention;
 import io.akkord.core.supervisor.host.SupervisorSettings;
-import io.akkord.execution.checkpoint.SpaceGauge;
+import io.akkord.execution.space.SpaceGauge;
 import io.akkord.execution.value.ValueCodec;
 import java.util.concurrent.TimeUnit;
 

@@ -1,8 +1,10 @@
 package io.akkord.actors.worker;
 
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.core.worker.WorkerCore;
 import io.akkord.core.worker.state.TaskRow;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,16 @@ final class SlotSupply {
 
     /** Lets something happen to the dataflow, or to the runs, while nobody else touches them. */
     void locked(Runnable change) {
+        HeapReserve.awaitRoom();
+        try {
+            change(change);
+        } catch (OutOfMemoryError e) {
+            host.breakDown(e);
+            throw e;
+        }
+    }
+
+    private void change(Runnable change) {
         for (int tries = 0; !lock.tryLock(); tries++) {
             if (tries == TRIES_BEFORE_SLEEP) {
                 lock.lock();
@@ -65,6 +77,9 @@ final class SlotSupply {
             Thread.onSpinWait();
         }
         try {
+            if (host.isBroken()) {
+                throw new CancellationException("the worker has run out of memory, and is being replaced");
+            }
             assignment.settle();
             change.run();
             assignment.callIfWorth(System.nanoTime());
@@ -93,6 +108,7 @@ final class SlotSupply {
     /** The first task of a run; null if none comes. In the slot's thread, which sleeps meanwhile. */
     @Nullable
     TaskRow begin(BodyRun run) {
+        HeapReserve.awaitRoom();
         run.turn().begin();
         try {
             look(run);
@@ -111,12 +127,13 @@ final class SlotSupply {
     TaskRow follow(BodyRun run, long nowNanos) {
         // If somebody does not want the task any more, the run ends with it.
         Thread.interrupted();
-        TaskRow bundled = bundles.next(run, nowNanos);
-        if (bundled != null) {
-            return bundled;
-        }
-        run.turn().ask();
+        HeapReserve.awaitRoom();
         try {
+            TaskRow bundled = bundles.next(run, nowNanos);
+            if (bundled != null) {
+                return bundled;
+            }
+            run.turn().ask();
             if (attendant == null && lock.tryLock()) {
                 answer(run, run.share() == null ? nowNanos : System.nanoTime());
             } else {
@@ -131,6 +148,9 @@ final class SlotSupply {
 
     /** Something went wrong, perhaps with what another slot has left: the run ends, and the worker's actor says why. */
     private @Nullable TaskRow breakOff(BodyRun run, Throwable why) {
+        if (why instanceof OutOfMemoryError error) {
+            host.breakDown(error);
+        }
         attendsNoMore(run);
         lock.lock();
         try {
@@ -199,6 +219,7 @@ final class SlotSupply {
 
     private void look(BodyRun run) {
         PendingSend due;
+        HeapReserve.awaitRoom();
         lock.lock();
         try {
             due = assignment.look(run, System.nanoTime());

@@ -16,6 +16,11 @@ final class SlotTask extends RunningTask {
     }
 
     @Override
+    public long bytesOfGraph() {
+        return run.execution().results().bytesOf(run.row().graphId());
+    }
+
+    @Override
     public boolean mayBeDisplaced() {
         return run.row().mayBeDisplaced();
     }

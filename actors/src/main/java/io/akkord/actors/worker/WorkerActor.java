@@ -12,6 +12,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.serialization.ActorRecipient;
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.core.link.TickPace;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.protocol.LocalPeerFrame;
@@ -164,9 +165,14 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
             } else if (!more) {
                 links.flush(false);
             }
-        } catch (RuntimeException e) {
-            self.tell(new WorkerMessage.Broken(e));
+        } catch (RuntimeException | OutOfMemoryError e) {
+            fail(e);
         }
+    }
+
+    private void fail(Throwable cause) {
+        HeapReserve.awaitRoom();
+        self.tell(new WorkerMessage.Broken(cause));
     }
 
     private Behavior<WorkerCommand> onBroken(WorkerMessage.Broken broken) {
@@ -276,8 +282,8 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
     public void send(boolean report) {
         try {
             links.flush(report);
-        } catch (RuntimeException e) {
-            self.tell(new WorkerMessage.Broken(e));
+        } catch (RuntimeException | OutOfMemoryError e) {
+            fail(e);
         }
     }
 

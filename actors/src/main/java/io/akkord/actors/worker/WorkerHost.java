@@ -14,6 +14,8 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.JournalPositions;
+import io.akkord.api.internal.memory.DiskReserve;
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.api.internal.memory.RunningTask;
 import io.akkord.api.scratch.Provisions;
 import io.akkord.api.scratch.ScratchFolder;
@@ -30,7 +32,6 @@ import io.akkord.core.worker.slots.WorkerSettings;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.checkpoint.CheckpointStore;
-import io.akkord.execution.checkpoint.SpaceGauge;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.checkpoint.StoreMarker;
 import io.akkord.execution.checkpoint.StoreRows;
@@ -45,6 +46,7 @@ import io.akkord.execution.instance.GatedTasks;
 import io.akkord.execution.log.TaskOutput;
 import io.akkord.execution.parking.ParkedBodies;
 import io.akkord.execution.result.ResultStore;
+import io.akkord.execution.space.SpaceGauge;
 import io.akkord.execution.task.SlotExecutor;
 import io.akkord.execution.transfer.Relay;
 import io.akkord.execution.transfer.TransferClient;
@@ -107,6 +109,7 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
     private volatile LoadByCoordinator load = LoadByCoordinator.NONE;
     private volatile boolean closing;
     private volatile boolean closed;
+    private volatile boolean isBroken;
 
     private WorkerHost(NodeSettings settings, ClassLoader userClasses, Serializers.Source serializers) {
         super(codeOf(settings, userClasses, serializers), SleeplessClock::nanoTime);
@@ -119,8 +122,9 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
                 ExecutingFile.open(settings.storage().executing(), workerId, worker.slots() + worker.stepThreads());
         this.slots = new SlotExecutor(worker.slots(), userClasses);
         this.parked = new ParkedBodies(worker.waitingLimit());
+        DiskReserve reserve = settings.storage().spillReserve();
         this.results = new ResultStore(
-                this::codec, worker.memoryLimit(), settings.storage().spill());
+                this::codec, worker.memoryLimit(), settings.storage().spill(), reserve);
         this.checkpoints = CheckpointStore.ofNode(settings.storage().checkpoints());
         // A bucket takes long to answer, and answers many at once.
         this.reader = Executors.newFixedThreadPool(checkpoints.isRemote() ? 8 : 2, WorkerHost::readerThread);
@@ -130,6 +134,7 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
                 new Provisions.Limits(worker.workingMemory(), worker.slots(), worker.allowedFiles()),
                 new SpillLog(worker.workingMemory()),
                 () -> storeWaits().repeat("", this::stateFolder));
+        provisions.shared(DiskReserve.class, () -> reserve);
         this.positions = provisions.shared(JournalPositions.class, JournalPositions::new);
         this.environment = new TaskEnvironment(provisions, this::idleSlots);
         this.space = settings.storage().spaceBeside(settings.storage().spill());
@@ -447,6 +452,19 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
     @Override
     protected void locked(Runnable change) {
         supply.locked(change);
+    }
+
+    /** The dataflow may be half changed, so nothing more is begun or reported, and the node starts another host. */
+    void breakDown(OutOfMemoryError cause) {
+        isBroken = true;
+        closing = true;
+        closed = true;
+        HeapReserve.backOff();
+        HeapReserve.retry(() -> port.broken(cause));
+    }
+
+    public boolean isBroken() {
+        return isBroken;
     }
 
     /** Stops the tasks of a graph and drops its results, as if it had ended. */

@@ -13,7 +13,7 @@ import io.akkord.actors.supervisor.UnreadableJournals;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.supervisor.host.IdleSupervisorRetention;
 import io.akkord.execution.checkpoint.CheckpointStore;
-import io.akkord.execution.checkpoint.SpaceGauge;
+import io.akkord.execution.space.SpaceGauge;
 import io.akkord.persistence.store.GraphIndex;
 import java.time.Duration;
 import java.util.function.Supplier;

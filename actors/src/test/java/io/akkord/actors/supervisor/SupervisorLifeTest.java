@@ -35,7 +35,7 @@ import io.akkord.core.space.SpaceLimits;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.host.IdleSupervisorRetention;
 import io.akkord.core.supervisor.host.SupervisorMessage;
-import io.akkord.execution.checkpoint.SpaceGauge;
+import io.akkord.execution.space.SpaceGauge;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.schema.GraphEventSchema;

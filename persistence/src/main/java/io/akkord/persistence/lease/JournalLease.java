@@ -2,6 +2,7 @@ package io.akkord.persistence.lease;
 
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.membership.CoordinatorLease;
 import io.akkord.core.membership.GossipView;
 import io.akkord.core.membership.LeaseRow;
@@ -156,7 +157,7 @@ public final class JournalLease implements AutoCloseable {
         if (isEnforced && isAdvisory) {
             isAdvisory = false;
             long minutes = hasJoined && !settings.self().address().isEmpty() ? OLD_LOCK_MINUTES : 0;
-            CompletableFuture.delayedExecutor(minutes, TimeUnit.MINUTES).execute(oldLock::close);
+            Delays.executor(minutes, TimeUnit.MINUTES).execute(oldLock::close);
         }
         peers.afterRenewal();
         for (LeaseStep step : steps) {

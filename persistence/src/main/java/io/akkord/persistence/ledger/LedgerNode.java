@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.AskPattern;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.leveldb.LevelDbJournal;
 import java.nio.file.Path;
@@ -75,7 +76,7 @@ public final class LedgerNode implements AutoCloseable {
     /** Spawns a ledger and waits for its recovery; throws what made that fail. */
     public Live open(String id, int plugin, Path marks, int snapshotEvery) throws Exception {
         CompletableFuture<Ledger.Recovered> recovered = new CompletableFuture<>();
-        ActorRef<Ledger.Command> ref = AskPattern.<SpawnProtocol.Command, ActorRef<Ledger.Command>>ask(
+        ActorRef<Ledger.Command> ref = Stages.detach(AskPattern.<SpawnProtocol.Command, ActorRef<Ledger.Command>>ask(
                         system,
                         replyTo -> new SpawnProtocol.Spawn<>(
                                 Ledger.create(id, marks, "journal-" + plugin, snapshotEvery, recovered),
@@ -83,8 +84,7 @@ public final class LedgerNode implements AutoCloseable {
                                 Props.empty(),
                                 replyTo),
                         PATIENCE,
-                        system.scheduler())
-                .toCompletableFuture()
+                        system.scheduler()))
                 .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         try {
             return new Live(ref, recovered.get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
@@ -95,9 +95,8 @@ public final class LedgerNode implements AutoCloseable {
 
     /** Persists the events in one write and waits for the confirmation. */
     public void write(Live ledger, List<GraphEvent> events) throws Exception {
-        AskPattern.<Ledger.Command, Done>ask(
-                        ledger.ref(), done -> new Ledger.Write(events, done), PATIENCE, system.scheduler())
-                .toCompletableFuture()
+        Stages.detach(AskPattern.<Ledger.Command, Done>ask(
+                        ledger.ref(), done -> new Ledger.Write(events, done), PATIENCE, system.scheduler()))
                 .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
 
@@ -105,7 +104,7 @@ public final class LedgerNode implements AutoCloseable {
     public void close() {
         system.terminate();
         try {
-            system.getWhenTerminated().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            Stages.detach(system.getWhenTerminated()).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         } catch (Exception e) {
             throw new IllegalStateException("the actor system does not end", e);
         }

@@ -4,6 +4,7 @@ import akka.NotUsed;
 import akka.actor.ExtendedActorSystem;
 import akka.persistence.PersistentRepr;
 import akka.stream.javadsl.Source;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.persistence.store.PagedReadJournal;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class LevelDbReadJournal extends PagedReadJournal {
     }
 
     private <T> CompletionStage<T> ask(LevelDbIndex.Work<T> work) {
-        return jobs.run(work).toCompletableFuture().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return Delays.orTimeout(jobs.run(work).toCompletableFuture(), PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override

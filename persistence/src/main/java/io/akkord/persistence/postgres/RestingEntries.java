@@ -1,5 +1,6 @@
 package io.akkord.persistence.postgres;
 
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.HistoryChangedException;
 import java.sql.Connection;
@@ -52,7 +53,7 @@ final class RestingEntries {
     RestingEntries(JournalPool pool, IndexTables tables) {
         this.pool = pool;
         this.tables = tables;
-        this.later = CompletableFuture.delayedExecutor(DELAY_MILLIS, TimeUnit.MILLISECONDS, pool::execute);
+        this.later = Delays.executor(DELAY_MILLIS, TimeUnit.MILLISECONDS, pool::execute);
     }
 
     /** Replaces a waiting entry of the history, unless that is equal. */

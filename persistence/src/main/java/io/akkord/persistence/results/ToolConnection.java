@@ -1,12 +1,12 @@
 package io.akkord.persistence.results;
 
 import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.persistence.postgres.JournalPool;
 import io.akkord.persistence.postgres.PostgresAccess;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,7 +29,7 @@ final class ToolConnection implements RowConnections, AutoCloseable {
     public synchronized <T> T call(JournalPool.Work<T> work) throws IOException {
         if (open == null) {
             open = access.connectPatiently("akkord results");
-            CompletableFuture.delayedExecutor(LIFE_SECONDS, TimeUnit.SECONDS).execute(this::close);
+            Delays.executor(LIFE_SECONDS, TimeUnit.SECONDS).execute(this::close);
         }
         try {
             return work.with(open);

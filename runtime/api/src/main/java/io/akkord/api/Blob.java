@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.scratch.ScratchFile;
 import io.akkord.api.scratch.ScratchOutput;
 import io.akkord.api.scratch.ScratchPack;
@@ -73,6 +74,7 @@ public final class Blob {
     public static Blob take(Path file) throws IOException {
         long size = Files.size(file);
         if (size > SMALL_BYTES && !Files.isSymbolicLink(file)) {
+            DiskReserve.current().require(size, 0);
             return new Blob(
                     new byte[0],
                     ScratchFile.take(file, TaskEnvironment.current().scratch(), TaskEnvironment.holds()));
@@ -131,7 +133,11 @@ public final class Blob {
     }
 
     private static Blob write(Writing writing, @Nullable ScratchPack pack) throws IOException {
-        ScratchOutput out = new ScratchOutput(SMALL_BYTES, TaskEnvironment.current()::scratch, pack);
+        ScratchOutput out = new ScratchOutput(
+                SMALL_BYTES,
+                TaskEnvironment.current()::scratch,
+                pack,
+                (written, more) -> DiskReserve.current().require(written, more));
         try {
             writing.to(out);
             ScratchFile file = out.finish(TaskEnvironment.holds()).orElse(null);

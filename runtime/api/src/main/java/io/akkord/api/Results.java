@@ -1,6 +1,7 @@
 package io.akkord.api;
 
 import io.akkord.api.internal.Surroundings;
+import io.akkord.api.internal.concurrent.Delays;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -60,7 +61,8 @@ public final class Results {
             Surroundings inline = Surroundings.ofThisThread();
             try {
                 if (inline == null) {
-                    await(any.completeOnTimeout(true, TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS));
+                    await(Delays.completeOnTimeout(
+                            any, true, TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS));
                 } else {
                     inline.await(any, limit);
                 }

@@ -80,7 +80,7 @@ public final class Saga {
             saga.commit();
             return result;
         } catch (Throwable thrown) {
-            if (!saga.session.waitsForCodeAfter(thrown)) {
+            if (!saga.session.isReplayedAfter(thrown)) {
                 saga.undoAll().forEach(thrown::addSuppressed);
             }
             throw thrown;

@@ -11,6 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
@@ -24,6 +27,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What the classes of each layer must not touch. A rule that matches no class fails. */
@@ -38,6 +49,23 @@ class ArchitectureTest {
 
     /** The entry point, the command line and the samples, whose job is to print. */
     private static final String[] COMMAND_LINE = {"io.akkord", "io.akkord.cluster.cli..", "io.akkord.samples.."};
+
+    /** The methods of the JDK that run or complete on the common pool, or on the thread of its timers. */
+    private static final Pattern COMMON_POOL =
+            Pattern.compile("commonPool|defaultExecutor|delayedExecutor|orTimeout|completeOnTimeout"
+                    + "|parallel(Stream|Sort|SetAll|Prefix)?|onExit|sendAsync|fork");
+
+    /** Samples and test kits own their JVMs, and so does the command of a node. */
+    private static final ArchRule NO_COMMON_POOL = rule(
+            ArchitectureTest::usesCommonPool,
+            "io\\.akkord\\.(samples|storage\\.testkit|cluster\\.(process|postgres))\\..*",
+            "io\\.akkord\\.cluster\\.cli\\.node\\.NodeCommand");
+
+    private static final ArchRule NO_EXIT = rule(
+            ArchitectureTest::endsJvm,
+            "io\\.akkord\\.samples\\..*",
+            "io\\.akkord\\.cluster\\.(cli\\.Main|cli\\.node\\.NodeCommand|node\\.WorkerMain|process\\.ClassLoading)",
+            "io\\.akkord\\.storage\\.testkit\\.Tether");
 
     /**
      * Methods that a pure function cannot call and still be one, by class. Identity hash codes are allowed: they serve to
@@ -138,6 +166,92 @@ class ArchitectureTest {
             }
         }
         assertThat(readers).containsExactly("io/akkord/api/internal/os/Procfs.java");
+    }
+
+    /** The application may block that pool, and on two cores it has one thread. */
+    @Test
+    void nothingUsesTheCommonPool() {
+        check(NO_COMMON_POOL);
+    }
+
+    /** Their callbacks would run on the common pool. */
+    @Test
+    void theStagesOfAkkaAreDetached() {
+        check(rule(
+                call -> call instanceof JavaMethodCall method
+                        && method.getTargetOwner().getPackageName().startsWith("akka.")
+                        && (method.getTarget().getRawReturnType().isAssignableTo(CompletionStage.class)
+                                || method.getName().equals("runWith"))
+                        && !method.getName().equals("runAll")
+                        && method.getOrigin().getMethodCallsFromSelf().stream()
+                                .noneMatch(other -> other.getName().matches("detach|minimalCompletionStage")),
+                "io\\.akkord\\.samples\\..*"));
+    }
+
+    @Test
+    void onlyCommandsEndTheJvm() {
+        check(NO_EXIT);
+    }
+
+    @Test
+    void theRulesFindEachWayIntoTheCommonPoolAndOutOfTheJvm() {
+        JavaClasses culprit = new ClassFileImporter().importClasses(Culprit.class);
+
+        assertThat(rule(ArchitectureTest::usesCommonPool)
+                        .evaluate(culprit)
+                        .getFailureReport()
+                        .getDetails())
+                .hasSize(9);
+        assertThat(rule(ArchitectureTest::endsJvm)
+                        .evaluate(culprit)
+                        .getFailureReport()
+                        .getDetails())
+                .hasSize(3);
+    }
+
+    private static final class Culprit {
+        void usePool(CompletableFuture<String> future, List<String> list, Process process, Executor own) {
+            var _ = List.of(
+                    ForkJoinPool.commonPool(),
+                    CompletableFuture.runAsync(() -> {}),
+                    future.thenApplyAsync(String::strip),
+                    future.thenApplyAsync(String::strip, own),
+                    future.orTimeout(1, TimeUnit.SECONDS),
+                    CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS),
+                    list.parallelStream(),
+                    list.stream().parallel(),
+                    process.onExit(),
+                    Stream.of(process).map(Process::onExit));
+        }
+
+        void exit() {
+            System.exit(1);
+            Runtime.getRuntime().halt(1);
+            Runtime.getRuntime().exit(1);
+        }
+    }
+
+    private static ArchRule rule(Predicate<JavaAccess<?>> forbidden, String... exempt) {
+        return noClasses()
+                .that()
+                .haveNameNotMatching(String.join("|", exempt))
+                .should()
+                .accessTargetWhere(describe("is forbidden", forbidden));
+    }
+
+    private static boolean usesCommonPool(JavaAccess<?> call) {
+        JavaClass owner = call.getTargetOwner();
+        String name = call.getTarget().getName();
+        boolean isAsync = owner.isAssignableTo(CompletionStage.class)
+                && name.endsWith("Async")
+                && !call.getTarget().getFullName().endsWith("Executor)");
+        return isAsync
+                || (owner.getPackageName().startsWith("java.") || owner.isAssignableTo(CompletionStage.class))
+                        && COMMON_POOL.matcher(name).matches();
+    }
+
+    private static boolean endsJvm(JavaAccess<?> call) {
+        return call.getTarget().getFullName().matches("java\\.lang\\.(System|Runtime)\\.(exit|halt)\\(int\\)");
     }
 
     @Test

@@ -62,6 +62,11 @@ final class ActorEntry implements NodeActors {
         }
 
         @Override
+        public boolean isBroken() {
+            return worker.isBroken();
+        }
+
+        @Override
         public void close() {
             worker.close();
         }
@@ -89,6 +94,11 @@ final class ActorEntry implements NodeActors {
         @Override
         public CompletionStage<Void> endCalls() {
             return runtime.endCalls();
+        }
+
+        @Override
+        public void fail(String why) {
+            runtime.fail(why);
         }
 
         @Override

@@ -16,7 +16,11 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.actors.jackson.JacksonBindings;
 import io.akkord.actors.jackson.JacksonSource;
+import io.akkord.actors.node.FatalErrors;
+import io.akkord.actors.node.GuardedConfigurator;
 import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.concurrent.Stages;
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.cluster.check.LocalEndpointCheck;
 import io.akkord.cluster.jvm.Interruption;
 import io.akkord.cluster.jvm.RestrictedAccess;
@@ -123,7 +127,9 @@ final class ActorSystems {
     private static ActorSystem<Void> start(String name, Config config) throws IOException {
         try {
             Config own = new JacksonBindings(config).withoutJackson();
-            ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), name, logIfAsked(own));
+            ActorSystem<Void> system =
+                    ActorSystem.create(Behaviors.empty(), name, GuardedConfigurator.guard(logIfAsked(own)));
+            endAfterFatalError(system);
             JacksonSource.ofSettings(config).useIn(system);
             LogFields.node(address(system).toString());
             return system;
@@ -133,6 +139,14 @@ final class ActorSystems {
             }
             throw e;
         }
+    }
+
+    private static void endAfterFatalError(ActorSystem<?> system) {
+        FatalErrors.firstOf(system).thenAccept(error -> {
+            HeapReserve.retry(system::terminate);
+            LOG.error("the actor system is ended because of an error in one of its threads", error);
+        });
+        Stages.detach(system.getWhenTerminated()).thenRun(() -> FatalErrors.forget(system));
     }
 
     /** Akka itself would log the settings with their passwords. */
@@ -257,7 +271,7 @@ final class ActorSystems {
 
     private static boolean endsSoon(ActorSystem<?> system) {
         try {
-            system.getWhenTerminated().toCompletableFuture().get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            Stages.detach(system.getWhenTerminated()).get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
             return true;
         } catch (TimeoutException e) {
             return false;

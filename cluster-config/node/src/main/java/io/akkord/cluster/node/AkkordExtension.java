@@ -13,6 +13,8 @@ import io.akkord.actors.jackson.JacksonSource;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.api.SettingsException;
+import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.cluster.check.IgnoredSettings;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.HttpSettings;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -40,6 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class AkkordExtension implements Extension {
 
     private static final Logger LOG = LoggerFactory.getLogger(AkkordExtension.class);
+    private static final Executor CLOSER = DaemonThreads.executor("akkord-close");
 
     private final Supplier<ClusterAccess> access;
 
@@ -96,7 +100,7 @@ public final class AkkordExtension implements Extension {
         NodeStatus vitals = new NodeStatus();
         HttpSettings.read(plan.config())
                 .map(settings -> AkkordNode.openPort(settings, plan, vitals))
-                .ifPresent(port -> system.getWhenTerminated().thenRun(port::close));
+                .ifPresent(port -> Stages.detach(system.getWhenTerminated()).thenRun(port::close));
         SystemMembership membership = SystemMembership.begin(system, plan);
         ClusterAccess access =
                 start(system, plan, Preflight.withVersion(plan, actors, false).reportingTo(vitals), membership);
@@ -111,10 +115,10 @@ public final class AkkordExtension implements Extension {
         AkkordNode node =
                 AkkordNode.startLocal(system.settings().config().withoutPath("akka"), any -> JacksonSource.of(system));
         Supplier<CompletionStage<Done>> end =
-                () -> CompletableFuture.runAsync(node::close).thenApply(closed -> Done.getInstance());
+                () -> CompletableFuture.runAsync(node::close, CLOSER).thenApply(closed -> Done.getInstance());
         CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "akkord", end);
         // A system may be set to end without such phases.
-        system.getWhenTerminated().thenRunAsync(node::close);
+        Stages.detach(system.getWhenTerminated()).thenRunAsync(node::close, CLOSER);
         return new AkkordExtension(node::access);
     }
 
@@ -128,7 +132,7 @@ public final class AkkordExtension implements Extension {
                 ProcessSpillDirectory.open(plan.settings().storage().spill());
         NodeSettings settings = AkkordNode.withSpill(plan.settings(), spill);
         NodeActors.Host host = actors.host(settings, ProgramClasses.ofThisThread());
-        system.getWhenTerminated().whenComplete((done, failure) -> {
+        Stages.detach(system.getWhenTerminated()).whenComplete((done, failure) -> {
             host.close();
             spill.close();
         });
@@ -144,7 +148,7 @@ public final class AkkordExtension implements Extension {
                         CoordinatedShutdown.PhaseBeforeServiceUnbind(),
                         "akkord-calls",
                         () -> running.endCalls().thenApply(ended -> Done.getInstance()));
-        system.getWhenTerminated().thenRun(() -> {
+        Stages.detach(system.getWhenTerminated()).thenRun(() -> {
             running.access().close();
             running.close();
         });

@@ -43,7 +43,7 @@ public final class AkkordNode implements AutoCloseable {
 
     private final NodePlan plan;
     private final Optional<ProcessSpillDirectory> spill;
-    private final Optional<NodeActors.Host> host;
+    private final NodeActors.Hosts hosts;
     private final NodeLifecycle life;
     private final NodeStatus vitals = new NodeStatus();
     private volatile @Nullable HttpPort http;
@@ -61,8 +61,9 @@ public final class AkkordNode implements AutoCloseable {
                 : Optional.empty();
         NodeSettings settings =
                 spill.map(directory -> withSpill(plan.settings(), directory)).orElse(plan.settings());
-        this.host = worker ? Optional.of(actors.host(settings, userClasses)) : Optional.empty();
-        this.life = new NodeLifecycle(plan, settings, actors, host, leftovers, this::close);
+        this.hosts =
+                new NodeActors.Hosts(() -> worker ? Optional.of(actors.host(settings, userClasses)) : Optional.empty());
+        this.life = new NodeLifecycle(plan, settings, actors, hosts, leftovers, this::close);
         vitals.endsWith(life.ended());
     }
 
@@ -268,7 +269,7 @@ public final class AkkordNode implements AutoCloseable {
         }
         closed = true;
         vitals.leaves();
-        host.ifPresent(NodeActors.Host::announceClose);
+        hosts.current().ifPresent(NodeActors.Host::announceClose);
         Optional.ofNullable(processes).ifPresent(WorkerProcesses::announceClose);
         life.end();
         releaseJournal.run();
@@ -279,7 +280,7 @@ public final class AkkordNode implements AutoCloseable {
 
     /** Frees what the worker holds, so that no task is blamed for the end of this process; tells no other node. */
     void release() {
-        host.ifPresent(NodeActors.Host::close);
+        hosts.current().ifPresent(NodeActors.Host::close);
         spill.ifPresent(ProcessSpillDirectory::close);
     }
 

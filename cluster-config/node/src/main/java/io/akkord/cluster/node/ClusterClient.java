@@ -11,6 +11,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.cluster.check.Check;
 import io.akkord.cluster.check.CoordinatorProbe;
 import io.akkord.cluster.check.Finding;
@@ -129,8 +130,7 @@ public final class ClusterClient implements ClusterAccess {
     /** Questions are repeated for much longer, as the coordinator may only be busy. */
     private static void explainSilence(ActorSystem<?> system, ProbeResult visit) {
         Finding wayBack = ReverseConnectionCheck.check(system, visit, CoordinatorProbe.PATIENCE);
-        if (wayBack.isFailure()
-                && !system.getWhenTerminated().toCompletableFuture().isDone()) {
+        if (wayBack.isFailure() && !Stages.detach(system.getWhenTerminated()).isDone()) {
             Notice.give("waiting for the cluster: " + wayBack.text());
         }
     }

@@ -10,6 +10,8 @@ import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.UniqueAddress;
 import io.akkord.actors.membership.Members;
+import io.akkord.api.internal.concurrent.Delays;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.cluster.discovery.DatabaseDiscovery;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
@@ -182,13 +184,15 @@ final class CoordinatorPeers implements Peers {
         if (!plan.joinsOthers() && (joining == null || !joining.wasMember())) {
             return holders.isEmpty();
         }
-        return CompletableFuture.allOf(holders.stream()
-                        .map(row -> actorOf(row)
-                                .resolveOne(leaseTime(plan).dividedBy(8))
-                                .toCompletableFuture())
-                        .toArray(CompletableFuture<?>[]::new))
-                .handle((answers, silence) -> silence == null)
-                .completeOnTimeout(false, leaseTime(plan).toMillis() / 4, TimeUnit.MILLISECONDS)
+        return Delays.completeOnTimeout(
+                        CompletableFuture.allOf(holders.stream()
+                                        .map(row -> Stages.detach(actorOf(row)
+                                                .resolveOne(leaseTime(plan).dividedBy(8))))
+                                        .toArray(CompletableFuture<?>[]::new))
+                                .handle((answers, silence) -> silence == null),
+                        false,
+                        leaseTime(plan).toMillis() / 4,
+                        TimeUnit.MILLISECONDS)
                 .join();
     }
 

@@ -3,6 +3,8 @@ package io.akkord.cluster.node;
 import akka.actor.typed.ActorSystem;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.concurrent.Delays;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.cluster.check.Check;
 import io.akkord.cluster.check.CoordinatorProbe;
 import io.akkord.cluster.check.Finding;
@@ -49,7 +51,12 @@ final class Joining {
         this.coordinators = plan.join();
         this.probe = CoordinatorProbe.ofNode(plan, CoordinatorProbe.PATIENCE);
         this.store = new SharedStore(plan);
-        host.ifPresent(worker -> worker.beforeStoring(store::require));
+        host.ifPresent(this::guard);
+    }
+
+    /** Lets a worker store results only in the store that its coordinators use. */
+    void guard(NodeActors.Host worker) {
+        worker.beforeStoring(store::require);
     }
 
     /** Before the system joins: lets it tell others what node it is. */
@@ -65,8 +72,7 @@ final class Joining {
             return new CompletableFuture<>();
         }
         CompletableFuture<Void> refused = JoinRefusal.watch(system, this::coordinators, actors);
-        CompletableFuture<?> over =
-                CompletableFuture.anyOf(up, system.getWhenTerminated().toCompletableFuture());
+        CompletableFuture<?> over = CompletableFuture.anyOf(up, Stages.detach(system.getWhenTerminated()));
         if (plan.joinsOthers()) {
             DaemonThreads.start("akkord-check", () -> explain(system, over, refused));
         }
@@ -131,8 +137,8 @@ final class Joining {
     }
 
     private static boolean isDoneSoon(CompletableFuture<?> future) {
-        return future.handle((value, failure) -> true)
-                .completeOnTimeout(false, LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS)
+        return Delays.completeOnTimeout(
+                        future.handle((value, failure) -> true), false, LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 

@@ -8,6 +8,7 @@ import io.akkord.cluster.settings.HostPort;
 import io.akkord.persistence.store.StoredVersion;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** What a node starts on an actor system; {@link ActorEntry} is the real one. */
 interface NodeActors {
@@ -24,8 +25,39 @@ interface NodeActors {
         /** Completes, with what to tell people, when the worker had better be started anew. */
         CompletionStage<String> unwell();
 
+        /** Whether its state cannot be trusted any more, because the heap was full in the middle of a change. */
+        default boolean isBroken() {
+            return false;
+        }
+
         @Override
         void close();
+    }
+
+    /** The host of a node's worker, and its successor if it breaks. A node that is no worker has none. This class is thread-safe. */
+    final class Hosts {
+
+        private final Supplier<Optional<Host>> factory;
+        private volatile Optional<Host> current;
+
+        Hosts(Supplier<Optional<Host>> factory) {
+            this.factory = factory;
+            this.current = factory.get();
+        }
+
+        Optional<Host> current() {
+            return current;
+        }
+
+        /** Returns whether the host was broken. Its tasks and results are then lost, as if its process had ended. */
+        boolean replaceIfBroken() {
+            boolean isBroken = current.filter(Host::isBroken).isPresent();
+            if (isBroken) {
+                current.orElseThrow().close();
+                current = factory.get();
+            }
+            return isBroken;
+        }
     }
 
     /** The actors of a node on one actor system. */
@@ -39,6 +71,9 @@ interface NodeActors {
 
         /** Ends the graphs whose callers wait in {@code compute}; completes when that is recorded, or after a while. */
         CompletionStage<Void> endCalls();
+
+        /** Gives this reason to all who wait for the session or use it later. */
+        default void fail(String why) {}
 
         /** Says that the worker is about to leave; completes when nothing is lost if it does. */
         CompletionStage<Void> drain();

@@ -3,9 +3,13 @@ package io.akkord.cluster.node;
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.membership.Members;
+import io.akkord.actors.node.FatalErrors;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.api.AkkordException;
+import io.akkord.api.internal.concurrent.Delays;
+import io.akkord.api.internal.concurrent.Stages;
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
@@ -57,20 +61,20 @@ final class NodeLifecycle {
         CompletableFuture<Object> over() {
             return CompletableFuture.anyOf(
                     cutOff,
+                    FatalErrors.firstOf(system).toCompletableFuture(),
                     running.orphaned().toCompletableFuture(),
                     running.askedToLeave().toCompletableFuture(),
-                    system.getWhenTerminated().toCompletableFuture());
+                    Stages.detach(system.getWhenTerminated()));
         }
     }
 
     private final NodePlan plan;
     private final NodeSettings settings;
     private final NodeActors actors;
-    private final Optional<NodeActors.Host> host;
+    private final NodeActors.Hosts hosts;
     private final AbandonedGraphs leftovers;
     private final Joining joining;
     private final Runnable close;
-    private final CompletableFuture<String> unwell;
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Deque<Long> renewals = new ArrayDeque<>();
@@ -83,17 +87,16 @@ final class NodeLifecycle {
             NodePlan plan,
             NodeSettings settings,
             NodeActors actors,
-            Optional<NodeActors.Host> host,
+            NodeActors.Hosts hosts,
             AbandonedGraphs leftovers,
             Runnable close) {
         this.close = close;
-        this.unwell = host.map(each -> each.unwell().toCompletableFuture()).orElseGet(CompletableFuture::new);
         this.plan = plan;
         this.settings = settings;
         this.actors = actors;
-        this.host = host;
+        this.hosts = hosts;
         this.leftovers = leftovers;
-        this.joining = new Joining(plan, actors, host);
+        this.joining = new Joining(plan, actors, hosts.current());
     }
 
     /** Begins the first life and waits until it is a member of the cluster, and its worker is known there. */
@@ -103,7 +106,7 @@ final class NodeLifecycle {
         Thread thread = new Thread(this::watch, "akkord-node");
         thread.setDaemon(true);
         thread.start();
-        if (host.isPresent() && plan.joinsOthers()) {
+        if (hosts.current().isPresent() && plan.joinsOthers()) {
             awaitRegistration(first);
         }
     }
@@ -113,8 +116,11 @@ final class NodeLifecycle {
      * lets the other go with its results, as the last worker. One that does not answer holds nobody back for long.
      */
     private void awaitRegistration(Incarnation first) {
-        waitFor(CompletableFuture.anyOf(first.running().registered().toCompletableFuture(), closing, first.over())
-                .completeOnTimeout(false, settings.worker().orphanAfter().toNanos(), TimeUnit.NANOSECONDS));
+        waitFor(Delays.completeOnTimeout(
+                CompletableFuture.anyOf(first.running().registered().toCompletableFuture(), closing, first.over()),
+                false,
+                settings.worker().orphanAfter().toNanos(),
+                TimeUnit.NANOSECONDS));
     }
 
     ClusterAccess access() {
@@ -166,23 +172,37 @@ final class NodeLifecycle {
         try {
             while (!closing.isDone()) {
                 Incarnation now = present();
-                waitFor(CompletableFuture.anyOf(closing, now.over(), illness()));
+                HeapReserve.retry(() -> waitFor(CompletableFuture.anyOf(closing, now.over(), illness())));
+                HeapReserve.awaitRoom();
                 if (!closing.isDone()) {
                     take(now);
                 }
             }
-        } catch (RuntimeException e) {
-            if (!closing.isDone()) {
-                LOG.error("the node is stopping: {}", e.getMessage());
-                closeAccess();
-                ended.completeExceptionally(e);
+        } catch (RuntimeException | Error e) {
+            HeapReserve.backOff();
+            HeapReserve.retry(() -> stop(e));
+        }
+    }
+
+    private void stop(Throwable cause) {
+        if (!closing.isDone()) {
+            String why = cause instanceof Error ? cause.toString() : String.valueOf(cause.getMessage());
+            LOG.error("the node is stopping: {}", why);
+            NodeActors.Running running = latest;
+            if (running != null) {
+                running.fail("the session's node has stopped: " + why);
             }
+            closeAccess();
+            ended.completeExceptionally(cause);
         }
     }
 
     /** A coordinator stays: its graphs need it more than a healthy worker. */
     private CompletableFuture<String> illness() {
-        return plan.is(Role.COORDINATOR) ? new CompletableFuture<>() : unwell;
+        return hosts.current()
+                .filter(_ -> !plan.is(Role.COORDINATOR))
+                .map(host -> host.unwell().toCompletableFuture())
+                .orElseGet(CompletableFuture::new);
     }
 
     /** Something has happened to the present life that is not the node's own end. */
@@ -197,7 +217,7 @@ final class NodeLifecycle {
             throw new AkkordException("the worker is unhealthy: " + why
                     + ". Its process exits; restart it, and make these tasks stop when they are interrupted");
         } else {
-            LOG.warn("{}", lost(now));
+            HeapReserve.retry(() -> LOG.warn("{}", lost(now)));
             renew();
         }
     }
@@ -207,25 +227,40 @@ final class NodeLifecycle {
                 .map(lease ->
                         "this coordinator gives up its graphs: " + lease.lost().getNow("it has lost its cluster")
                                 + ". It continues as soon as it gets a new lease")
-                .orElse("the node lost its cluster; it starts a new actor system and joins again");
+                .orElse(
+                        plan.isAlone()
+                                ? "the actor system has failed; the node starts a new one and continues from its journal"
+                                : "the node lost its cluster; it starts a new actor system and joins again");
     }
 
     private synchronized void renew() {
         requireStable();
         Incarnation old = present();
         life = null;
-        old.exitHook().cancel();
-        old.running().close();
-        ActorSystems.abandon(old.system());
-        old.lease().ifPresent(JournalLease::close);
+        HeapReserve.retry(() -> {
+            old.exitHook().cancel();
+            old.running().close();
+            ActorSystems.abandon(old.system());
+            old.lease().ifPresent(JournalLease::close);
+        });
         life = begin(plan.needsLease() ? AwakeClock.nanoTime() + FOR_EVER.toNanos() : deadline());
     }
 
-    /** Tries until the deadline: a fixed port may still be taken by the system before. */
+    /** Tries until the deadline: a fixed port may still be taken by the system before, and a task may fill the heap. */
     private Incarnation begin(long deadline) {
         while (true) {
             try {
+                if (hosts.replaceIfBroken()) {
+                    LOG.warn(
+                            "the worker ran out of memory in its own work, and is replaced; its unrecorded tasks run again");
+                    hosts.current().ifPresent(joining::guard);
+                }
                 return beginOnce(ActorSystems.create(plan), deadline);
+            } catch (OutOfMemoryError e) {
+                HeapReserve.backOff();
+                if (closing.isDone() || AwakeClock.nanoTime() - deadline > 0) {
+                    throw e;
+                }
             } catch (NodeStartException e) {
                 if (closing.isDone() || AwakeClock.nanoTime() - deadline > 0) {
                     throw e;
@@ -257,11 +292,7 @@ final class NodeLifecycle {
             }
             waitFor(
                     CompletableFuture.anyOf(
-                            up,
-                            closing,
-                            refused,
-                            membership.cutOff(),
-                            system.getWhenTerminated().toCompletableFuture()),
+                            up, closing, refused, membership.cutOff(), Stages.detach(system.getWhenTerminated())),
                     deadline);
             if (!up.isDone() && membership.cutOff().isDone()) {
                 ActorSystems.abandon(system);
@@ -276,7 +307,8 @@ final class NodeLifecycle {
             NodeActors.Running running = startActors(system);
             return Optional.of(
                     new Incarnation(system, running, membership.cutOff(), ActorSystems.atExit(system, close), lease));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) {
+            HeapReserve.awaitRoom();
             ActorSystems.abandon(system);
             lease.ifPresent(JournalLease::close);
             throw e;
@@ -301,8 +333,12 @@ final class NodeLifecycle {
     private NodeActors.Running startActors(ActorSystem<?> system) {
         try {
             NodeActors.Running before = latest;
-            NodeActors.Running next =
-                    before == null ? actors.start(system, settings, host, leftovers) : before.startAgain(system, host);
+            if (before != null) {
+                HeapReserve.beginCalm();
+            }
+            NodeActors.Running next = before == null
+                    ? actors.start(system, settings, hosts.current(), leftovers)
+                    : before.startAgain(system, hosts.current());
             latest = next;
             return next;
         } catch (IllegalStateException e) {

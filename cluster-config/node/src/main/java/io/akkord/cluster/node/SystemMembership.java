@@ -4,6 +4,8 @@ import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.Results;
+import io.akkord.api.internal.concurrent.Delays;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.persistence.lease.JournalLease;
@@ -84,8 +86,7 @@ final class SystemMembership {
         up.minimalCompletionStage().thenRun(() -> joining.joined(system));
         if (joiner == Joiner.AKKORD || joiner == Joiner.LEASE) {
             CompletableFuture<?> refused = joiner == Joiner.AKKORD ? joining.watch(system, up) : up;
-            CompletableFuture<?> over = CompletableFuture.anyOf(
-                    up, refused, system.getWhenTerminated().toCompletableFuture());
+            CompletableFuture<?> over = CompletableFuture.anyOf(up, refused, Stages.detach(system.getWhenTerminated()));
             awaitJoin = () -> await(over, joining);
         }
     }
@@ -116,7 +117,7 @@ final class SystemMembership {
             return;
         }
         awaitJoin.run();
-        if (system.getWhenTerminated().toCompletableFuture().isDone()) {
+        if (Stages.detach(system.getWhenTerminated()).isDone()) {
             throw new ClusterUnavailableException(
                     "the actor system " + system.name() + " ended before it joined a cluster");
         }
@@ -129,8 +130,7 @@ final class SystemMembership {
     }
 
     private boolean isUpSoon() {
-        return up.copy()
-                .completeOnTimeout(null, PATIENCE_SECONDS, TimeUnit.SECONDS)
+        return Delays.completeOnTimeout(up.copy(), null, PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .thenApply(waited -> up.isDone())
                 .join();
     }

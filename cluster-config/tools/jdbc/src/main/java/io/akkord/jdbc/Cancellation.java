@@ -1,5 +1,6 @@
 package io.akkord.jdbc;
 
+import io.akkord.api.internal.concurrent.Delays;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.Optional;
@@ -30,7 +31,7 @@ final class Cancellation {
             if (timeoutSeconds > 0) {
                 SQLException late = new SQLTimeoutException(
                         "the query was cancelled after its timeout of " + timeoutSeconds + " s", "HYT00");
-                timer.completeOnTimeout(late, timeoutSeconds, TimeUnit.SECONDS)
+                Delays.completeOnTimeout(timer, late, timeoutSeconds, TimeUnit.SECONDS)
                         .minimalCompletionStage()
                         .thenAccept(this::stop);
             }

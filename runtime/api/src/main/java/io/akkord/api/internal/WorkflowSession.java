@@ -61,6 +61,6 @@ public interface WorkflowSession {
     /** Exposes the answer to an update, after the values that the workflow has drawn for it are recorded. */
     void answer(String key, Object reply);
 
-    /** Whether the workflow waits for corrected code, instead of failing, if it ends by throwing this. */
-    boolean waitsForCodeAfter(Throwable thrown);
+    /** Whether the workflow is replayed, perhaps with corrected code, instead of failing if it ends by throwing this. */
+    boolean isReplayedAfter(Throwable thrown);
 }

@@ -1,10 +1,11 @@
 package io.akkord.api.scratch;
 
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
-/** This machine's disk did not take a blob; nothing is wrong with where its bytes came from. */
+/** This machine's disk did not take temporary data; nothing is wrong with where its bytes came from. */
 public final class ScratchException extends IOException {
-    ScratchException(String message, Exception cause) {
+    public ScratchException(String message, @Nullable Exception cause) {
         super(message, cause);
     }
 }

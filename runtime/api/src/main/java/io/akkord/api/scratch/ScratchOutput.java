@@ -16,17 +16,24 @@ import org.jspecify.annotations.Nullable;
  * which they come from can be read on; {@link #finish} tells. For one thread.
  */
 public final class ScratchOutput extends OutputStream {
+    /** Decides whether the disk takes more. */
+    public interface Limit {
+        void require(long written, long more) throws ScratchException;
+    }
+
     private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
     private final CRC32C crc = new CRC32C();
     private final int mostInMemory;
     private final Supplier<Path> folder;
     private final @Nullable ScratchPack pack;
+    private final Limit limit;
     private @Nullable BackingFile file;
     private long start;
     private @Nullable ScratchException failure;
 
     /** @param pack null for a file of its own */
-    public ScratchOutput(int mostInMemory, Supplier<Path> folder, @Nullable ScratchPack pack) {
+    public ScratchOutput(int mostInMemory, Supplier<Path> folder, @Nullable ScratchPack pack, Limit limit) {
+        this.limit = limit;
         this.pack = pack;
         this.mostInMemory = mostInMemory;
         this.folder = folder;
@@ -56,9 +63,13 @@ public final class ScratchOutput extends OutputStream {
                 file = pack == null ? new BackingFile(folder.get()) : pack.take(folder);
                 start = file.appended();
             }
+            limit.require(file.appended(), (long) pending.size() + length);
             file.append(pending.toByteArray(), 0, pending.size());
             pending.reset();
             file.append(bytes, from, length);
+        } catch (ScratchException refused) {
+            failure = refused;
+            discard();
         } catch (IOException e) {
             failure = unwritable(Objects.requireNonNull(file), e);
             discard();

@@ -32,7 +32,9 @@ public record Failure(String type, String message, List<String> stack, List<Fail
         /** The worker cannot fetch the code that was sent with the graph, and will say when it can. */
         MISSING_PROGRAM("#missing-program "),
         /** The task is an effect that has returned, but its result cannot be kept. */
-        RETURNED("#returned ");
+        RETURNED("#returned "),
+        /** The job has spilled more than the disk takes. */
+        DISK_FULL("#disk-full ");
 
         private final String prefix;
 

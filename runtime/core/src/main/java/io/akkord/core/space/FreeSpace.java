@@ -22,6 +22,11 @@ public interface FreeSpace {
     /** Whether the present level forbids what the given one forbids. */
     boolean isAtLeast(SpaceLevel forbidding);
 
+    /** Returns whether a cancellation can be recorded although nothing else is written. It may be what frees the disk. */
+    default boolean makeRoomToCancel() {
+        return true;
+    }
+
     /** Why new graphs are rejected, and what to do about it. */
     String refusal();
 

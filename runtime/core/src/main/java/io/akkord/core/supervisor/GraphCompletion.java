@@ -3,6 +3,7 @@ package io.akkord.core.supervisor;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.NamedTask;
+import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.decision.Recorder;
@@ -38,7 +39,7 @@ final class GraphCompletion {
     /** Records the end of the graph, if nothing is left to do or it fails at once. */
     void end(long wallMillis) {
         boolean failedFast = state.failures().first() != null
-                && state.options().failFast()
+                && (state.options().failFast() || hasFilledDisk())
                 && state.cleanUps().cancellation().isEmpty()
                 && !cleanUps.areUnderWay();
         if (!failedFast
@@ -66,6 +67,15 @@ final class GraphCompletion {
         state.waits()
                 .unreadSignals()
                 .ifPresent(unread -> recorder.instruct(new Instruction.Warn("it has ended, and " + unread)));
+    }
+
+    /** The other tasks of such a job would fill the disk again. A workflow or an open graph decides itself what goes on. */
+    private boolean hasFilledDisk() {
+        Failure first = state.failures().first();
+        return first != null
+                && state.isSealed()
+                && state.calls().isEmpty()
+                && first.note(Failure.Note.DISK_FULL).isPresent();
     }
 
     /** A declared workflow or a saga that has done all its work must not look undone, so a cancellation that it has not seen does not count. */

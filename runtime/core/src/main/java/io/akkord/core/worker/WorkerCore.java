@@ -307,6 +307,17 @@ public final class WorkerCore {
         return true;
     }
 
+    /** A started impure task has found the heap full. Returns whether it is given back, so that it runs again with the same token. */
+    public boolean foundHeapFull(TaskRow row, boolean isWorkflow) {
+        settle();
+        if (row.gone || !slots.mayRepeat(row, isWorkflow)) {
+            return false;
+        }
+        exiting(row);
+        row.graph.markDirty();
+        return true;
+    }
+
     /** The body of a started task waits for other tasks: its slot is free, and it is taken again when they have ended. */
     public void waits(TaskRow row, BodyWait wait) {
         settle();

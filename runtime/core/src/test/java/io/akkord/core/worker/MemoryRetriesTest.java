@@ -88,11 +88,17 @@ class MemoryRetriesTest {
     }
 
     @Test
-    void anImpureTaskKeepsItsRetryPolicy() {
+    void anImpureTaskIsNotDisplacedButIsRepeatedIfANeighbourMayHaveFilledTheHeap() {
         worker.dispatch(0, ToWorker.FLAG_IMPURE);
         worker.dispatch(1);
         assertThat(row(0).mayBeDisplaced()).isFalse();
-        assertThat(runsAgain(0)).isFalse();
+        assertThat(worker.core.foundHeapFull(row(0), false)).isTrue();
+    }
+
+    @Test
+    void anImpureTaskThatFillsTheHeapAloneKeepsItsRetryPolicy() {
+        worker.dispatch(0, ToWorker.FLAG_IMPURE);
+        assertThat(worker.core.foundHeapFull(row(0), false)).isFalse();
     }
 
     @Test

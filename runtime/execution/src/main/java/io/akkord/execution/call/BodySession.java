@@ -24,6 +24,7 @@ import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.api.internal.TaskSearch;
 import io.akkord.api.internal.WorkflowSession;
+import io.akkord.api.internal.memory.OutOfMemory;
 import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.api.internal.view.SessionView;
 import io.akkord.core.message.Deviation;
@@ -325,8 +326,10 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     }
 
     @Override
-    public boolean waitsForCodeAfter(Throwable thrown) {
-        return thrown instanceof UnreadableClassError || (own.isDeclared() && thrown instanceof LinkageError);
+    public boolean isReplayedAfter(Throwable thrown) {
+        return thrown instanceof UnreadableClassError
+                || (own.isDeclared() && own.survivesExhaustion() && OutOfMemory.isOfHeap(thrown))
+                || (own.isDeclared() && thrown instanceof LinkageError);
     }
 
     @Override

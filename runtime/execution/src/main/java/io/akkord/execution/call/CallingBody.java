@@ -4,6 +4,7 @@ import io.akkord.api.EffectToken;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.message.Deviation;
@@ -150,6 +151,11 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     }
 
     @Override
+    public boolean survivesExhaustion() {
+        return row.survivesExhaustion;
+    }
+
+    @Override
     public boolean isEffect() {
         return row.options().effect();
     }
@@ -194,7 +200,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
         } else if (!answers.containsKey(call.id())) {
             CompletableFuture<Call> due = new CompletableFuture<>();
             timer = due;
-            due.completeOnTimeout(call, TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS)
+            Delays.completeOnTimeout(due, call, TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS)
                     .thenAccept(late -> worker.tell(row, new ToSupervisor.Withdrawn(message(late))));
         }
         return answer(call);

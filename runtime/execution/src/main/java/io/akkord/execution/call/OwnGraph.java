@@ -46,6 +46,11 @@ public interface OwnGraph {
         return false;
     }
 
+    /** Whether a declared workflow is replayed if it finds the heap full. */
+    default boolean survivesExhaustion() {
+        return false;
+    }
+
     /** Whether the body is an effect, whose own actions may be repeated with it. */
     default boolean isEffect() {
         return false;

@@ -3,6 +3,7 @@ package io.akkord.execution.client;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.core.access.Pass;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.outbox.OutboxDelivery;
@@ -314,7 +315,7 @@ public abstract class GatewayClient implements AutoCloseable {
     }
 
     private <T> CompletionStage<T> start(Question<T> question) {
-
+        HeapReserve.awaitRoom();
         pending.add(question);
         CompletionStage<T> answer = question.answer.whenComplete((reply, error) -> pending.remove(question));
         if (ended == null) {
@@ -349,14 +350,14 @@ public abstract class GatewayClient implements AutoCloseable {
         try {
             question.attempt
                     .make(present, way, staysOpen ? OPEN_TRY : question.tryTime)
-                    .whenComplete((reply, error) -> {
+                    .whenComplete((reply, error) -> advance(question, () -> {
                         if (reply != null) {
                             aliveNanos = runtime.nanos();
                             question.answer.complete(reply);
                         } else {
                             unanswered(question, number, Results.causeOf(error), () -> present.avoid(way));
                         }
-                    });
+                    }));
         } catch (IllegalStateException e) {
             // The actor system has ended.
             unanswered(question, number, new TimeoutException(), () -> {});
@@ -386,7 +387,7 @@ public abstract class GatewayClient implements AutoCloseable {
     }
 
     private void unanswered(Question<?> question, int number, Throwable error, Runnable avoid) {
-        if (!(error instanceof TimeoutException)) {
+        if (!(error instanceof TimeoutException || error instanceof OutOfMemoryError)) {
             fail(question, String.valueOf(error));
         } else if (!question.hasTime()) {
             fail(question, question.meetsBusyCluster() ? overload() : silence(patience));
@@ -398,7 +399,16 @@ public abstract class GatewayClient implements AutoCloseable {
 
     private void tryAfter(Question<?> question, int number) {
         if (question.isLast(number)) {
-            tryOnce(question);
+            advance(question, () -> tryOnce(question));
+        }
+    }
+
+    /** Nobody sees what a callback throws, so its question would wait for ever. */
+    private void advance(Question<?> question, Runnable step) {
+        try {
+            HeapReserve.retry(step);
+        } catch (RuntimeException | LinkageError e) {
+            fail(question, e.toString());
         }
     }
 
@@ -407,7 +417,7 @@ public abstract class GatewayClient implements AutoCloseable {
         question.answer.completeExceptionally(refused != null ? refused : new ClusterUnavailableException(why));
     }
 
-    protected void end(String why) {
+    public void end(String why) {
         if (ended == null) {
             ended = why + "; an unfinished named graph is kept: on a cluster it continues to run and you can attach to"
                     + " it, and in a local session it resumes when you submit it again";

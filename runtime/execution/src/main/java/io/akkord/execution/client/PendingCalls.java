@@ -4,6 +4,7 @@ import io.akkord.api.AkkordException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Results;
 import io.akkord.api.WaitTimeoutException;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.message.DurationText;
 import java.time.Duration;
 import java.util.Map;
@@ -104,9 +105,12 @@ final class PendingCalls {
         ended = true;
         Stream<CompletableFuture<?>> cancelled =
                 waiting.stream().map(graph -> graph.cancel(CLOSED).toCompletableFuture());
-        return CompletableFuture.allOf(
-                        Stream.concat(cancelled, sending.values().stream()).toArray(CompletableFuture[]::new))
-                .completeOnTimeout(null, END_SECONDS, TimeUnit.SECONDS)
+        return Delays.completeOnTimeout(
+                        CompletableFuture.allOf(Stream.concat(cancelled, sending.values().stream())
+                                .toArray(CompletableFuture[]::new)),
+                        null,
+                        END_SECONDS,
+                        TimeUnit.SECONDS)
                 .exceptionally(gone -> null);
     }
 }

@@ -1,11 +1,11 @@
 package io.akkord.execution.client;
 
 import io.akkord.api.Results;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.execution.clock.AwakeClock;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
@@ -36,7 +36,7 @@ public enum RealClientRuntime implements ClientRuntime {
 
     @Override
     public Executor after(Duration delay) {
-        return CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS);
+        return Delays.executor(delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     @Override

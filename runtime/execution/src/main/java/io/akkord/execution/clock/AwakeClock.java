@@ -1,5 +1,7 @@
 package io.akkord.execution.clock;
 
+import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.core.liveness.AwakeTime;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -22,15 +24,15 @@ public final class AwakeClock {
     private static final AwakeTime TIME = new AwakeTime(MOST.toNanos(), System.nanoTime());
 
     static {
-        Thread thread = new Thread(AwakeClock::lookForEver, "akkord-awake");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("akkord-awake", () -> HeapReserve.retry(AwakeClock::lookForEver));
     }
 
     private AwakeClock() {}
 
     private static void lookForEver() {
         while (true) {
+            // The process hears nobody while its threads wait for memory, so that time does not count.
+            HeapReserve.awaitRoom();
             TIME.look(System.nanoTime());
             LockSupport.parkNanos(LOOK.toNanos());
         }

@@ -1,6 +1,7 @@
 package io.akkord.execution.code;
 
 import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.api.internal.reference.UnreadableClassError;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -41,7 +42,7 @@ public final class CodeWatch {
         graphs.put(graph, cause);
         if (!isWatching) {
             isWatching = true;
-            DaemonThreads.start("akkord-missing-code", this::watch);
+            DaemonThreads.start("akkord-missing-code", () -> HeapReserve.retry(this::watch));
         }
     }
 

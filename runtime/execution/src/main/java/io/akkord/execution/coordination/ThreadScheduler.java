@@ -1,5 +1,6 @@
 package io.akkord.execution.coordination;
 
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.core.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.Future;
@@ -30,12 +31,12 @@ final class ThreadScheduler implements ClientScheduler {
 
     @Override
     public void execute(Runnable action) {
-        sender.execute(action);
+        sender.execute(() -> HeapReserve.retry(action));
     }
 
     @Override
     public Timers.Timer after(Duration delay, Runnable action) {
-        Future<?> scheduled = sender.schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
+        Future<?> scheduled = sender.schedule(() -> HeapReserve.retry(action), delay.toNanos(), TimeUnit.NANOSECONDS);
         return () -> scheduled.cancel(false);
     }
 }

@@ -2,7 +2,9 @@ package io.akkord.execution.inline;
 
 import io.akkord.api.Results;
 import io.akkord.api.WaitTimeoutException;
+import io.akkord.api.internal.DaemonThreads;
 import io.akkord.api.internal.Surroundings;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.time.Timers;
 import io.akkord.execution.client.ClientRuntime;
 import io.akkord.execution.loop.EventLoop;
@@ -126,12 +128,18 @@ final class InlineClientRuntime implements ClientRuntime {
 
     /** A task that blocks in real time stops the virtual clock, and the limit has to end it all the same. */
     private Timers.Timer inRealTime(Duration limit, Runnable action) {
-        CompletableFuture<Boolean> due = new CompletableFuture<Boolean>()
-                .completeOnTimeout(true, Math.max(limit.toNanos(), LEAST_REAL_NANOS), TimeUnit.NANOSECONDS);
-        due.minimalCompletionStage().thenRunAsync(() -> {
-            process.execute(action);
-            loop.settle();
-        });
+        CompletableFuture<Boolean> due = Delays.completeOnTimeout(
+                new CompletableFuture<Boolean>(),
+                true,
+                Math.max(limit.toNanos(), LEAST_REAL_NANOS),
+                TimeUnit.NANOSECONDS);
+        due.minimalCompletionStage()
+                .thenRunAsync(
+                        () -> {
+                            process.execute(action);
+                            loop.settle();
+                        },
+                        DaemonThreads.executor("akkord-inline-limit"));
         return () -> due.cancel(false);
     }
 

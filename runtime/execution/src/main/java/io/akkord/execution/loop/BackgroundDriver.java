@@ -1,5 +1,6 @@
 package io.akkord.execution.loop;
 
+import io.akkord.api.internal.concurrent.Delays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +33,7 @@ final class BackgroundDriver {
         } else if (wakeUp.isDone() || delay < wakeUpNanos - System.nanoTime()) {
             wakeUp.cancel(false);
             wakeUpNanos = System.nanoTime() + delay;
-            wakeUp = new CompletableFuture<Boolean>().completeOnTimeout(true, delay, TimeUnit.NANOSECONDS);
+            wakeUp = Delays.completeOnTimeout(new CompletableFuture<Boolean>(), true, delay, TimeUnit.NANOSECONDS);
             CompletionStage<Boolean> due = wakeUp;
             due.thenRun(() -> EventLoop.THREADS.execute(this::drive));
         }

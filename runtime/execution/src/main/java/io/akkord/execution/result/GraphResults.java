@@ -98,6 +98,18 @@ final class GraphResults {
         }
     }
 
+    /** Returns the encoded bytes of all results, wherever they are. */
+    long bytes() {
+        long bytes = parts.values().stream().mapToLong(HeldResult::size).sum();
+        for (Page page : pages.values()) {
+            for (int i = 0; i < PAGE; i++) {
+                HeldResult result = page.get(i);
+                bytes += result == null ? 0 : result.size();
+            }
+        }
+        return bytes;
+    }
+
     /** Takes out everything. */
     void clear(Consumer<HeldResult> taken) {
         parts.values().forEach(taken);

@@ -1,10 +1,10 @@
 package io.akkord.execution.result;
 
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.execution.value.encoded.EncodedValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 public final class RelayCopies {
 
     private static final int MOST_COPIES = 8;
-    private static final Executor WHEN_EXPIRED = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
+    private static final Executor WHEN_EXPIRED = Delays.executor(10, TimeUnit.SECONDS);
 
     private record Offer(String graph, int task, HeldResult held) {
         boolean isOf(String otherGraph, int otherTask) {

@@ -1,5 +1,6 @@
 package io.akkord.execution.result;
 
+import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.scratch.ScratchFile;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.execution.log.LogFields;
@@ -9,6 +10,7 @@ import io.akkord.execution.value.encoded.EncodedParts;
 import io.akkord.execution.value.encoded.EncodedValue;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -55,25 +57,30 @@ public final class ResultStore implements AutoCloseable {
      * @throws io.akkord.api.SettingsException if the directory cannot be written or is used by another store
      */
     public ResultStore(ValueCodec codec, long memoryLimit, Path spillDirectory) {
-        this(graph -> codec, memoryLimit, spillDirectory);
+        this(graph -> codec, memoryLimit, spillDirectory, DiskReserve.NONE);
     }
 
     /** As above, for graphs with classes of their own; {@code decoders} gives the codec of each. */
-    public ResultStore(Function<String, ValueCodec> decoders, long memoryLimit, Path spillDirectory) {
-        this(decoders, memoryLimit, SpillDirectory.open(spillDirectory));
+    public ResultStore(
+            Function<String, ValueCodec> decoders, long memoryLimit, Path spillDirectory, DiskReserve reserve) {
+        this(decoders, memoryLimit, SpillDirectory.open(spillDirectory), reserve);
     }
 
     /** Creates a store that keeps everything in memory. */
     public ResultStore(Function<String, ValueCodec> decoders) {
-        this(decoders, Long.MAX_VALUE, (SpillDirectory) null);
+        this(decoders, Long.MAX_VALUE, (SpillDirectory) null, DiskReserve.NONE);
     }
 
-    private ResultStore(Function<String, ValueCodec> decoders, long memoryLimit, @Nullable SpillDirectory directory) {
+    private ResultStore(
+            Function<String, ValueCodec> decoders,
+            long memoryLimit,
+            @Nullable SpillDirectory directory,
+            DiskReserve reserve) {
         this.decoders = decoders;
 
         this.memoryLimit = memoryLimit;
         this.directory = directory;
-        this.spiller = new Spiller(decoders, directory, memoryLimit);
+        this.spiller = new Spiller(decoders, directory, memoryLimit, reserve);
         this.graphs = new ConcurrentHashMap<>();
         this.relayCopies = new RelayCopies(this);
         this.isOutdated = () -> false;
@@ -145,6 +152,30 @@ public final class ResultStore implements AutoCloseable {
         spiller.makeRoom();
     }
 
+    /**
+     * Fails a graph that holds much while results can be neither kept in memory nor spilled.
+     *
+     * @throws UncheckedIOException with the reason why they cannot be spilled
+     */
+    public void requireRoomFor(String graph) {
+        if (spiller.obstacle() != null) {
+            spiller.makeRoom();
+            IOException obstacle = spiller.obstacle();
+            if (obstacle != null && bytesOf(graph) >= Math.min(DiskReserve.SMALL_BYTES, memoryLimit / 4)) {
+                throw new UncheckedIOException(
+                        "results do not fit into akkord.worker.memory-limit, and cannot be spilled: "
+                                + obstacle.getMessage(),
+                        obstacle);
+            }
+        }
+    }
+
+    /** Returns the encoded bytes of a graph's results, in memory and on disk. */
+    public long bytesOf(String graph) {
+        GraphResults results = graphs.get(graph);
+        return results == null ? 0 : results.bytes();
+    }
+
     /** Keeps a result that came encoded from elsewhere; it is decoded when first asked for. A small one never waits. */
     public void putEncoded(String graph, int task, byte[] encoded) {
         keep(graph, task, HeldResult.ofBytes(spiller, graph, encoded));
@@ -155,6 +186,7 @@ public final class ResultStore implements AutoCloseable {
 
     /** As {@link #putEncoded}, of a result that is too large for an array and goes straight to disk. */
     public void putSpilled(String graph, int task, EncodedValue encoded) throws IOException {
+        spiller.requireDisk(encoded.size());
         SpillFile file = spiller.writeFiles(List.of(encoded.content())).get(0);
         keep(graph, task, HeldResult.ofFile(spiller, graph, file));
     }
@@ -371,6 +403,7 @@ public final class ResultStore implements AutoCloseable {
         if (results != null) {
             results.clear(HeldResult::release);
             relayCopies.closeGraph(graph);
+            spiller.resume();
         }
     }
 

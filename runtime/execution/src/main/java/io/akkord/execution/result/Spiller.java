@@ -1,5 +1,6 @@
 package io.akkord.execution.result;
 
+import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.encoded.EncodedValue;
 import java.io.IOException;
@@ -42,9 +43,12 @@ final class Spiller implements MemoryAccount {
     private final LongAdder used = new LongAdder();
     private final AtomicLong onDisk = new AtomicLong();
     private final Set<HeldResult> candidates = ConcurrentHashMap.newKeySet();
-    private long pausedUntil = System.nanoTime();
+    private final DiskReserve reserve;
+    private volatile long pausedUntil = System.nanoTime();
+    private volatile @Nullable IOException failure;
 
-    Spiller(Function<String, ValueCodec> codecs, @Nullable SpillDirectory directory, long limit) {
+    Spiller(Function<String, ValueCodec> codecs, @Nullable SpillDirectory directory, long limit, DiskReserve reserve) {
+        this.reserve = reserve;
         this.codecs = codecs;
         this.directory = directory;
         this.limit = limit;
@@ -82,6 +86,20 @@ final class Spiller implements MemoryAccount {
 
     long onDisk() {
         return onDisk.get();
+    }
+
+    /** Why the results in memory exceed the limit; null if they do not, or have yet to be spilled. */
+    @Nullable
+    IOException obstacle() {
+        return failure != null && used.sum() > limit ? failure : null;
+    }
+
+    /** Results were deleted, so the disk may take others at once. */
+    void resume() {
+        if (failure != null) {
+            pausedUntil = System.nanoTime();
+            failure = null;
+        }
     }
 
     /** Spills until there is room, in this thread; several threads that want room wait for one another. */
@@ -129,11 +147,17 @@ final class Spiller implements MemoryAccount {
 
     /** Spills them to one file; false if the disk would not take it. */
     private boolean spill(List<HeldResult> all) {
+        if (all.isEmpty()) {
+            return true;
+        }
         long size = all.stream().mapToLong(HeldResult::size).sum();
         try {
+            requireDisk(size);
             write(all);
+            failure = null;
             return true;
         } catch (IOException e) {
+            failure = e;
             log.warn("a result of {} bytes could not be spilled and stays in memory: {}", size, e.toString());
             return false;
         } catch (RuntimeException e) {
@@ -171,6 +195,10 @@ final class Spiller implements MemoryAccount {
             return EncodedValue.of(encoded).content();
         }
         return Objects.requireNonNull(view.value()).content(codecs.apply(graph));
+    }
+
+    void requireDisk(long bytes) throws IOException {
+        reserve.require(onDisk.get(), bytes);
     }
 
     List<SpillFile> writeFiles(List<EncodedValue.Content> contents) throws IOException {

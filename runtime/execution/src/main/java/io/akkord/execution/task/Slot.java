@@ -1,5 +1,6 @@
 package io.akkord.execution.task;
 
+import io.akkord.api.internal.memory.HeapReserve;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,9 @@ final class Slot extends Thread {
             run = take();
         } catch (InterruptedException e) {
             // Somebody other than the run's owner interrupted this thread: a slot only ends when its executor does.
+            return true;
+        } catch (OutOfMemoryError _) {
+            HeapReserve.backOff();
             return true;
         }
         if (run == null) {

@@ -1,5 +1,6 @@
 package io.akkord.execution.task;
 
+import io.akkord.api.internal.memory.HeapReserve;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
@@ -162,6 +163,7 @@ public abstract class TaskRun {
         Object result = null;
         Throwable thrown = null;
         try {
+            HeapReserve.awaitRoom();
             if (!begin()) {
                 return;
             }
@@ -218,7 +220,7 @@ public abstract class TaskRun {
             return;
         }
         try {
-            due.run();
+            HeapReserve.retry(due);
         } catch (Throwable e) {
             log.error("the callback of a run failed; its outcome is lost to whoever waits for it", e);
         }

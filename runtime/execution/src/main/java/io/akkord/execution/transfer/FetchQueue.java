@@ -1,5 +1,6 @@
 package io.akkord.execution.transfer;
 
+import io.akkord.api.internal.concurrent.Delays;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -118,8 +119,7 @@ final class FetchQueue implements AutoCloseable {
         if (paused.add(peer)) {
             long most = Math.min(SHORTEST_PAUSE_NANOS + waitedNanos / 2, LONGEST_PAUSE_NANOS);
             long nanos = ThreadLocalRandom.current().nextLong(most / 2, most);
-            CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, threads)
-                    .execute(() -> resume(peer));
+            Delays.executor(nanos, TimeUnit.NANOSECONDS, threads).execute(() -> resume(peer));
         }
     }
 

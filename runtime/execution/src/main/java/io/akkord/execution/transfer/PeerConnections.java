@@ -1,5 +1,6 @@
 package io.akkord.execution.transfer;
 
+import io.akkord.api.internal.concurrent.Delays;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -187,7 +187,7 @@ final class PeerConnections implements AutoCloseable {
     private void scheduleSweep() {
         if (!isSweepScheduled && !idle.isEmpty()) {
             isSweepScheduled = true;
-            CompletableFuture.delayedExecutor(mostIdleNanos - idle.getLast().idleNanos(), TimeUnit.NANOSECONDS, sweeper)
+            Delays.executor(mostIdleNanos - idle.getLast().idleNanos(), TimeUnit.NANOSECONDS, sweeper)
                     .execute(() -> takeExpired().forEach(PeerConnection::close));
         }
     }

@@ -1,5 +1,6 @@
 package io.akkord.execution.transfer;
 
+import io.akkord.api.internal.concurrent.Delays;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
@@ -49,8 +50,8 @@ final class TimedOutput extends OutputStream {
     }
 
     private void writeInTime(byte[] bytes, int offset, int length) throws IOException {
-        CompletableFuture<Boolean> isWritten =
-                new CompletableFuture<Boolean>().completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS);
+        CompletableFuture<Boolean> isWritten = Delays.completeOnTimeout(
+                new CompletableFuture<Boolean>(), false, timeout.toNanos(), TimeUnit.NANOSECONDS);
         var _ = isWritten.thenAccept(inTime -> {
             if (!inTime) {
                 abort.run();

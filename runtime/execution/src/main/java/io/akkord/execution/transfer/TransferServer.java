@@ -1,5 +1,6 @@
 package io.akkord.execution.transfer;
 
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.execution.handshake.Handshake;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -104,7 +105,9 @@ public final class TransferServer implements AutoCloseable {
         while (!closed) {
             try {
                 serve(listener.accept());
-            } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            } catch (OutOfMemoryError _) {
+                HeapReserve.backOff();
+            } catch (IOException | RuntimeException e) {
                 if (!closed) {
                     log.warn("a transfer connection could not be accepted: {}", e.toString());
                     LockSupport.parkNanos(PAUSE_AFTER_FAILURE_NANOS);

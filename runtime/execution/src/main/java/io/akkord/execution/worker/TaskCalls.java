@@ -152,7 +152,9 @@ final class TaskCalls {
                     && !(thrown instanceof InterruptedException
                             || thrown instanceof RescheduleException
                             || thrown instanceof UnreadableClassError)
-                    && (task.isImpure() || !OutOfMemory.isCauseOf(thrown))
+                    && (task.isImpure()
+                            ? !(OutOfMemory.isOfHeap(thrown) && session.isReplayedAfter(thrown))
+                            : !OutOfMemory.isCauseOf(thrown))
                     && !UndecodableException.dependsOnCode(thrown)) {
                 session.requireMayThrow(thrown);
             }

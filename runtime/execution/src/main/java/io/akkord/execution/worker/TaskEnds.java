@@ -1,8 +1,10 @@
 package io.akkord.execution.worker;
 
 import io.akkord.api.internal.RescheduleException;
+import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.internal.memory.OutOfMemory;
 import io.akkord.api.internal.reference.UnreadableClassError;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.message.DurationText;
 import io.akkord.core.message.Failure;
@@ -68,10 +70,12 @@ public final class TaskEnds {
         boolean runsAgain = error != null
                 && !run.execution().isPastDeadline()
                 && OutOfMemory.isCauseOf(error)
-                && core.ranOutOfMemory(row, ranNanos, OutOfMemory.isDisplacement(error));
+                && (row.isImpure()
+                        ? OutOfMemory.isOfHeap(error) && !changesObject(row) && core.foundHeapFull(row, isWorkflow(row))
+                        : core.ranOutOfMemory(row, ranNanos, OutOfMemory.isDisplacement(error)));
         if (runsAgain) {
             log.warn(
-                    "task {} of graph {} ran out of memory beside other tasks, and runs again with fewer of them",
+                    "task {} of graph {} ran out of memory that other tasks may have taken, and runs again",
                     row.task(),
                     row.graphId());
         }
@@ -104,6 +108,13 @@ public final class TaskEnds {
                 .isPresent();
     }
 
+    /** The method of a stateful object may have left it half changed. */
+    private boolean changesObject(TaskRow row) {
+        return worker.bodies(row.graphId())
+                .filter(bodies -> bodies.spec(row.operation()).kind() == OperationSpec.Kind.METHOD)
+                .isPresent();
+    }
+
     private void fail(TaskRow row, Failure failure, boolean retriable) {
         int before = row.tries;
         core.failed(row, failure, retriable);
@@ -117,6 +128,9 @@ public final class TaskEnds {
         Failure failure = Failures.of(thrown, worker.codec(run.row().graphId()));
         if (UndecodableException.dependsOnCode(thrown)) {
             return failure.with(Failure.Note.UNDECODABLE, "");
+        }
+        if (DiskReserve.hasCaused(thrown)) {
+            return failure.with(Failure.Note.DISK_FULL, "");
         }
         boolean refusesSentCode = thrown instanceof NotAllowedException
                 && worker.bodies(run.row().graphId())

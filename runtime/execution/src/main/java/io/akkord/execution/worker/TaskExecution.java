@@ -2,6 +2,7 @@ package io.akkord.execution.worker;
 
 import io.akkord.api.CurrentSession;
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.api.scratch.Holds;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.CommitBarrier;
@@ -70,10 +71,14 @@ public final class TaskExecution {
      * @throws SuspendedException if the body waits for a call
      */
     public ResultEncoder.Encoded compute(TaskRow task) throws Throwable {
+        HeapReserve.awaitCalm();
         worker.gated().requireAdmitted(task.graphId());
         TaskBodies bodies =
                 worker.bodies(task.graphId()).orElseThrow(() -> new CancellationException("the graph has ended"));
         startedWith = bodies;
+        if (!task.isImpure()) {
+            results.requireRoomFor(task.graphId());
+        }
         bodies.code().enter();
         isResolving = true;
         TaskBody body = carrier.wrap(TracedBody.of(bodies, task));
@@ -82,6 +87,7 @@ public final class TaskExecution {
         }
         isResolving = false;
         Object value = call(task, body);
+        HeapReserve.awaitRoom();
         if (isRecalled) {
             throw new CancellationException("the application is shutting down");
         }

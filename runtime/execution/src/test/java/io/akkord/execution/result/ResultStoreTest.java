@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.SettingsException;
+import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.encoded.EncodedValue;
@@ -192,6 +193,25 @@ class ResultStoreTest {
             assertThat(store.memoryUsed()).isLessThanOrEqualTo(LIMIT);
             assertThat(encoded(task)).isEqualTo(codec.encode(large(task)));
         }
+    }
+
+    @Test
+    void whenNothingMayBeSpilledOnlyTheGraphThatHoldsMuchFails() throws IOException {
+        store.close();
+        long all = Long.MAX_VALUE / 2;
+        store = new ResultStore(_ -> codec, LIMIT, directory, new DiskReserve(directory, all, all));
+        fill();
+        store.put("small", 0, ResultSnapshot.shared("receipt"), 10);
+
+        assertThat(files()).isEmpty();
+        assertThatThrownBy(() -> store.requireRoomFor(GRAPH))
+                .hasMessageContainingAll("too full", "akkord.storage.spill")
+                .matches(DiskReserve::hasCaused);
+        store.requireRoomFor("small");
+
+        store.closeGraph(GRAPH);
+        put(0, large(0));
+        store.requireRoomFor(GRAPH);
     }
 
     @Test

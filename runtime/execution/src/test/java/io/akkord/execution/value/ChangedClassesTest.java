@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Parts;
 import io.akkord.api.Task;
+import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
@@ -307,7 +308,7 @@ class ChangedClassesTest {
     @Test
     void aWorkerThatHasMigratedALargeResultAnnouncesTheSizeThatItSends(@TempDir Path spill) throws IOException {
         byte[] stored = first.codec().encode(Collections.nCopies(20_000, first.make("gains")));
-        try (ResultStore store = new ResultStore(graph -> second.codec(), 1 << 30, spill)) {
+        try (ResultStore store = new ResultStore(graph -> second.codec(), 1 << 30, spill, DiskReserve.NONE)) {
             store.putEncoded("graph", 0, stored);
             store.get("graph", 0, true);
             store.putDecoded("graph", 1, second.codec().decode(stored), stored.length, List.of());

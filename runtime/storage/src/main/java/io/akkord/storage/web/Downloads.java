@@ -1,9 +1,11 @@
 package io.akkord.storage.web;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -42,7 +44,10 @@ final class Downloads {
         Path copy = TaskEnvironment.current().scratch().resolve(UUID.randomUUID() + ".download");
         MessageDigest digest = newDigest();
         try {
-            long size = Files.copy(new DigestInputStream(answer, digest), copy);
+            long size;
+            try (OutputStream out = DiskReserve.current().guard(Files.newOutputStream(copy))) {
+                size = new DigestInputStream(answer, digest).transferTo(out);
+            }
             return add(
                     Entry.file(file, size, ALGORITHM + ": " + HexFormat.of().formatHex(digest.digest())),
                     copy,

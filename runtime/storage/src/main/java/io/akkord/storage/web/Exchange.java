@@ -2,6 +2,7 @@ package io.akkord.storage.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.storage.store.BlockStream;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Retries;
@@ -85,7 +86,7 @@ public final class Exchange extends BlockStream {
             for (byte[] block = content.readNBytes(1 << 18); block.length > 0; block = content.readNBytes(1 << 18)) {
                 // Sockets have no time limit for writing.
                 CompletableFuture<Void> written = new CompletableFuture<>();
-                var _ = written.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                var _ = Delays.orTimeout(written, timeout.toMillis(), TimeUnit.MILLISECONDS)
                         .exceptionally(late -> {
                             connection.disconnect();
                             return null;

@@ -7,6 +7,8 @@ import akka.discovery.kubernetes.KubernetesApiServiceDiscovery;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.ClusterUnavailableException;
+import io.akkord.api.internal.concurrent.Delays;
+import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.cluster.discovery.Discovery;
 import java.time.Duration;
 import java.util.List;
@@ -59,10 +61,11 @@ public final class PodDiscovery implements Discovery {
     private static List<ResolvedTarget> list(Config settings, String name, String pods) {
         ActorSystem system = ActorSystem.create("discovery", settings, PodDiscovery.class.getClassLoader());
         try {
-            return new KubernetesApiServiceDiscovery(system)
-                    .lookup(Lookup.create(name).withPortName(PORT_NAME), PATIENCE)
-                    .toCompletableFuture()
-                    .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+            return Delays.orTimeout(
+                            Stages.detach(new KubernetesApiServiceDiscovery(system)
+                                    .lookup(Lookup.create(name).withPortName(PORT_NAME), PATIENCE)),
+                            PATIENCE.toSeconds(),
+                            TimeUnit.SECONDS)
                     .join()
                     .getAddresses();
         } catch (RuntimeException e) {

@@ -5,6 +5,7 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.cluster.cli.output.ProgressBar;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.learn.internal.image.ImageTable;
@@ -61,9 +62,7 @@ final class Progress implements AutoCloseable {
 
     /** An interrupt must not keep the request from being sent. */
     private static void cancel(GraphHandle<?> graph) {
-        graph.cancel("akkord predict was stopped")
-                .toCompletableFuture()
-                .orTimeout(2, TimeUnit.SECONDS)
+        Delays.orTimeout(graph.cancel("akkord predict was stopped").toCompletableFuture(), 2, TimeUnit.SECONDS)
                 .handle((status, unanswered) -> true)
                 .join();
     }

@@ -1,6 +1,7 @@
 package io.akkord.cluster.postgres;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.cluster.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -103,8 +104,7 @@ public final class PostgresStandby {
             if (look == LOOKS) {
                 throw new AkkordException("the standby did not reach this condition: " + condition);
             }
-            new CompletableFuture<Void>()
-                    .completeOnTimeout(null, LOOK_MILLIS, TimeUnit.MILLISECONDS)
+            Delays.completeOnTimeout(new CompletableFuture<Void>(), null, LOOK_MILLIS, TimeUnit.MILLISECONDS)
                     .join();
         }
     }

@@ -1,6 +1,7 @@
 package io.akkord.cluster.postgres;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.api.internal.os.Procfs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -110,8 +111,11 @@ final class ServerProcess {
         List<ProcessHandle> all = shell.descendants().toList();
         signal("-KILL");
         stop();
-        CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new))
-                .orTimeout(END_SECONDS, TimeUnit.SECONDS)
+        Delays.orTimeout(
+                        CompletableFuture.allOf(
+                                all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new)),
+                        END_SECONDS,
+                        TimeUnit.SECONDS)
                 .join();
     }
 

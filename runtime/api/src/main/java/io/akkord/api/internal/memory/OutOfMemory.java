@@ -22,6 +22,11 @@ public final class OutOfMemory {
         return hasCause(thrown, cause -> cause instanceof OutOfMemoryError || isOfEngine(cause));
     }
 
+    /** Whether the heap was full, which any task or the application may have caused. */
+    public static boolean isOfHeap(Throwable thrown) {
+        return hasCause(thrown, cause -> cause instanceof OutOfMemoryError && !(cause instanceof Displaced));
+    }
+
     public static boolean isDisplacement(Throwable thrown) {
         return hasCause(thrown, Displaced.class::isInstance);
     }
@@ -33,7 +38,7 @@ public final class OutOfMemory {
     }
 
     /** The causes of a subtask's failure do not count. */
-    private static boolean hasCause(Throwable thrown, Predicate<Throwable> wanted) {
+    static boolean hasCause(Throwable thrown, Predicate<Throwable> wanted) {
         try {
             Throwable cause = thrown;
             for (int i = 0; i < MOST_CAUSES && cause != null && !(cause instanceof TaskFailedException); i++) {

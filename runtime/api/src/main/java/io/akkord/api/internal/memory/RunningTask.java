@@ -21,6 +21,9 @@ public abstract class RunningTask {
     /** Returns the number of slots that the task has asked for. */
     public abstract int slots();
 
+    /** Returns the size of the results that the worker holds for the task's graph. It takes time for each of them. */
+    public abstract long bytesOfGraph();
+
     /** Returns whether the task is certain to run again after an {@link OutOfMemory.Displaced}. */
     public abstract boolean mayBeDisplaced();
 }

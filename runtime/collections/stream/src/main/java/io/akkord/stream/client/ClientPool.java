@@ -1,5 +1,6 @@
 package io.akkord.stream.client;
 
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.stream.internal.StreamLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -10,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -145,7 +145,7 @@ final class ClientPool implements AutoCloseable {
     private synchronized void scheduleSweep() {
         if (!isSweepDue && !idle.isEmpty()) {
             isSweepDue = true;
-            CompletableFuture.delayedExecutor(SWEEP.toMillis(), TimeUnit.MILLISECONDS, ClientPool::inOwnThread)
+            Delays.executor(SWEEP.toMillis(), TimeUnit.MILLISECONDS, ClientPool::inOwnThread)
                     .execute(this::sweepAndRepeat);
         }
     }

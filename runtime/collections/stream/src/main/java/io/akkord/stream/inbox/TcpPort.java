@@ -1,5 +1,7 @@
 package io.akkord.stream.inbox;
 
+import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.memory.HeapReserve;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,11 +35,15 @@ final class TcpPort implements Closeable {
     private void accept() {
         try (server) {
             while (true) {
-                Socket sender = server.accept();
-                senders.add(sender);
-                Thread thread = new Thread(() -> serve(sender), "akkord-inbox-" + sender.getPort());
-                thread.setDaemon(true);
-                thread.start();
+                try {
+                    Socket sender = server.accept();
+                    HeapReserve.retry(() -> {
+                        senders.add(sender);
+                        DaemonThreads.start("akkord-inbox-" + sender.getPort(), () -> serve(sender));
+                    });
+                } catch (OutOfMemoryError _) {
+                    HeapReserve.backOff();
+                }
             }
         } catch (IOException e) {
             LOG.log(

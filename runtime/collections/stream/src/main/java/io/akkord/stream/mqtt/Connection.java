@@ -6,6 +6,7 @@ import com.hivemq.client.mqtt.mqtt5.Mqtt5AsyncClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5Client;
 import com.hivemq.client.mqtt.mqtt5.message.connect.connack.Mqtt5ConnAck;
 import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5Publish;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.value.StreamException;
 import io.reactivex.disposables.Disposable;
@@ -188,12 +189,15 @@ final class Connection implements AutoCloseable {
             }
             reads.discardTheRest();
         });
-        ended.thenRun(() -> {
-                    subscriptions.cancel();
-                    flow.dispose();
-                })
-                .copy()
-                .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
+        Delays.completeOnTimeout(
+                        ended.thenRun(() -> {
+                                    subscriptions.cancel();
+                                    flow.dispose();
+                                })
+                                .copy(),
+                        null,
+                        CLOSE_SECONDS,
+                        TimeUnit.SECONDS)
                 .join();
     }
 }

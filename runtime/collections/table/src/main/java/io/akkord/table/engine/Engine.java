@@ -1,6 +1,7 @@
 package io.akkord.table.engine;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.internal.memory.MemoryBudget;
 import java.io.File;
 import java.io.IOException;
@@ -41,26 +42,26 @@ final class Engine implements AutoCloseable {
             SET GLOBAL disabled_optimizers = getvariable('unwanted')""";
 
     private final DuckDBConnection first;
-    private final Path temporary;
     private final Set<String> registered = new HashSet<>();
     private final Answers answers = new Answers();
     private final EngineMemory memory;
+    private final EngineDisk disk;
     private final String version;
     private volatile boolean isSuspect;
-    private long onDisk;
 
-    private Engine(DuckDBConnection first, Path temporary, MemoryBudget budget) throws SQLException {
+    private Engine(DuckDBConnection first, Path temporary, MemoryBudget budget, DiskReserve reserve)
+            throws SQLException {
         this.memory = new EngineMemory(first, budget);
         this.version = versionOf(first);
         this.first = first;
-        this.temporary = temporary;
+        this.disk = new EngineDisk(first, temporary, reserve);
     }
 
     /** @param setup statements that run before it is locked; it reaches no file but where they allow it */
     static Engine start(TaskEnvironment environment, MemoryBudget budget, String setup) throws SQLException {
         Path temporary = environment.scratch().resolve("engine-" + UUID.randomUUID());
         NativeLibrary.load(environment.scratch());
-        Engine engine = open(temporary, budget);
+        Engine engine = open(temporary, budget, environment.shared(DiskReserve.class, () -> DiskReserve.NONE));
         try {
             engine.execute(
                     "SET home_directory = " + Sql.text(temporary),
@@ -75,7 +76,7 @@ final class Engine implements AutoCloseable {
                     "SET fsync_mode = 'none'",
                     "SET GLOBAL TimeZone = 'UTC'",
                     "SET GLOBAL Calendar = 'gregorian'",
-                    "SET allowed_configs = ['TimeZone']",
+                    "SET allowed_configs = ['TimeZone', 'max_temp_directory_size']",
                     // A task wraps further subqueries around what the planner has accepted.
                     "SET GLOBAL max_expression_depth = 1200",
                     setup,
@@ -88,7 +89,7 @@ final class Engine implements AutoCloseable {
         }
     }
 
-    private static Engine open(Path temporary, MemoryBudget budget) throws SQLException {
+    private static Engine open(Path temporary, MemoryBudget budget, DiskReserve reserve) throws SQLException {
         try {
             // Not by the driver manager, which would load every other driver too.
             return DeepStack.call(
@@ -96,7 +97,8 @@ final class Engine implements AutoCloseable {
                     () -> new Engine(
                             new DuckDBDriver().connect(URL, new Properties()).unwrap(DuckDBConnection.class),
                             temporary,
-                            budget));
+                            budget,
+                            reserve));
         } catch (IOException e) {
             throw new SQLException(e);
         }
@@ -125,6 +127,10 @@ final class Engine implements AutoCloseable {
 
     EngineMemory memory() {
         return memory;
+    }
+
+    EngineDisk disk() {
+        return disk;
     }
 
     Answers answers() {
@@ -178,16 +184,6 @@ final class Engine implements AutoCloseable {
             connection.close();
             throw e;
         }
-    }
-
-    /** Looks at its temporary files, and says by how many bytes they have grown since the last look. */
-    synchronized long newlySpilled() {
-        long before = onDisk;
-        onDisk = Stream.ofNullable(temporary.toFile().listFiles())
-                .flatMap(Stream::of)
-                .mapToLong(File::length)
-                .sum();
-        return Math.max(0, onDisk - before);
     }
 
     /** It ends with the last of its connections. */

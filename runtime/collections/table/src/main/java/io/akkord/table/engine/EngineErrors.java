@@ -37,13 +37,18 @@ final class EngineErrors {
         return text(error).startsWith("Out of Memory Error");
     }
 
+    static boolean isDiskFull(SQLException error) {
+        return isOutOfMemory(error) && text(error).contains("max_temp_directory_size");
+    }
+
     static SQLException readable(SQLException error, TaskEnvironment environment, boolean hasFiles) {
         String text = text(error);
         String line = text.lines().findFirst().orElse("");
         Matcher forbidden = FORBIDDEN.matcher(line);
-        if (isOutOfMemory(error) && text.contains("max_temp_directory_size")) {
+        if (isDiskFull(error)) {
             text = "the disk of " + environment.scratch()
-                    + " is too full for the data that the query spills; free some space, or set"
+                    + " is too full for the data that the query spills, beside what must stay free for the journal and other"
+                    + " jobs; free some space, or set"
                     + " akkord.storage.spill to a larger disk (" + line + ")";
         } else if (isOutOfMemory(error)) {
             text = "the query needs more than the " + (environment.workingMemory() >> 20)

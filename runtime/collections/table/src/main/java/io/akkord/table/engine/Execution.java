@@ -1,5 +1,6 @@
 package io.akkord.table.engine;
 
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.table.schema.TableException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -155,8 +156,8 @@ final class Execution {
     private void cancel() {
         cancelled.complete(true);
         THREADS.execute(this::cancelUntilEnded);
-        result.handle((ended, failure) -> true)
-                .completeOnTimeout(false, GRACE.toMillis(), TimeUnit.MILLISECONDS)
+        Delays.completeOnTimeout(
+                        result.handle((ended, failure) -> true), false, GRACE.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 

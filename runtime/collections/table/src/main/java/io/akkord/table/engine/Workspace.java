@@ -3,6 +3,7 @@ package io.akkord.table.engine;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.EngineOwner;
 import io.akkord.api.internal.RowCount;
+import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
@@ -57,6 +58,7 @@ public final class Workspace implements AutoCloseable {
     private @Nullable TableException thrownInside;
     private @Nullable Execution latest;
     private long spilled;
+    private long filesBytes;
     private long produced = RowCount.NONE;
 
     Workspace(String setup, boolean hasFiles, Duration stallLimit) throws SQLException {
@@ -183,7 +185,7 @@ public final class Workspace implements AutoCloseable {
 
     /** About how many bytes the engine has moved to disk meanwhile. Of tasks that run side by side, any one counts each byte. */
     public long spilledBytes() {
-        spilled += engine.newlySpilled();
+        spilled += engine.disk().newlySpilled();
         return spilled;
     }
 
@@ -192,6 +194,10 @@ public final class Workspace implements AutoCloseable {
         if (thrownInside != null && String.valueOf(error.getMessage()).contains(THROWN_INSIDE)) {
             throw thrownInside;
         }
+        if (EngineErrors.isDiskFull(error) && spilledBytes() >= DiskReserve.SMALL_BYTES) {
+            // DuckDB calls this a lack of memory, after which the task would take all slots and run again.
+            throw diskFull();
+        }
         return EngineErrors.readable(error, environment, hasFiles);
     }
 
@@ -199,12 +205,31 @@ public final class Workspace implements AutoCloseable {
         if (Thread.currentThread().isInterrupted() || (latest != null && !latest.hasEnded())) {
             throw new SQLException(EngineErrors.INTERRUPTED);
         }
+        if (hasFiles) {
+            engine.disk().adjustLimit();
+        }
         latest = Execution.start(connection, sql, parameters);
         return latest.await(stallLimit, () -> {
-            spilled += engine.newlySpilled();
+            spilled += engine.disk().newlySpilled();
             engine.memory().check();
+            engine.disk().adjustLimit();
+            requireRoomForFiles();
             return !engines.isClosed();
         });
+    }
+
+    private synchronized void requireRoomForFiles() {
+        long written =
+                files.stream().map(Path::toFile).mapToLong(EngineDisk::sizeOf).sum();
+        if (written > filesBytes && DiskReserve.current().room(written) < 0) {
+            throw diskFull();
+        }
+        filesBytes = written;
+    }
+
+    private static TableException diskFull() {
+        IOException refusal = DiskReserve.current().refusal();
+        return new TableException(String.valueOf(refusal.getMessage()), refusal);
     }
 
     @Override

@@ -203,6 +203,11 @@ class WorkspaceTest {
         MemoryBudget budget = MemoryBudget.of(environment);
         RunningTask pure = new RunningTask() {
             @Override
+            public long bytesOfGraph() {
+                return 0;
+            }
+
+            @Override
             public int slots() {
                 return 1;
             }

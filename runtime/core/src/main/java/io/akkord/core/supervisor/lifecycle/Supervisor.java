@@ -71,6 +71,9 @@ public final class Supervisor {
     private boolean hasHandedOver;
     private boolean isDecisionPostponed;
 
+    /** Whether the next decision has a cancellation, which is committed even on a full disk. */
+    private boolean isCancelling;
+
     public Supervisor(GraphId id, GraphState replayed, SupervisorHost host) {
         this.state = replayed;
         this.host = host;
@@ -184,10 +187,15 @@ public final class Supervisor {
         }
         if (command instanceof SupervisorMessage.Decide) {
             graph.decisionIsDue();
-            isDecisionPostponed = host.space().isAtLeast(SpaceLevel.NO_WRITES);
+            isDecisionPostponed = host.space().isAtLeast(SpaceLevel.NO_WRITES)
+                    && !(isCancelling && host.space().makeRoomToCancel());
+            isCancelling &= isDecisionPostponed;
             // A dormant supervisor has no epoch under which it could record or send anything.
             return isDecisionPostponed || dormancy.isDormant() ? Outcome.NOTHING : Outcome.DECIDE;
         }
+        isCancelling |= command instanceof GraphCommand.CancelGraph
+                || command instanceof GraphCommand.RequestCancel
+                || command instanceof GraphCommand.CancelTask;
         boolean isKnown = takeLocal(command)
                 || cleanup.intercepts(command)
                 || takeFromNode(command)

@@ -11,7 +11,8 @@ import java.util.Map;
 
 /**
  * Decides with how many slots a pure task runs again after it has run out of memory beside others. Each such failure
- * doubles its slots, to at least a quarter of the worker, and the last one also keeps steps out.
+ * doubles its slots, to at least a quarter of the worker, and the last one also keeps steps out. An impure task is repeated as it
+ * is, as if its worker had died.
  *
  * <p>A neighbour may be waiting for the task, and the task for one that it keeps out. Both the wait for the additional
  * slots and their use are therefore limited in time.
@@ -34,6 +35,9 @@ final class MemoryRetries {
     private static final int LAST_MOVED_ATTEMPT = 3;
 
     private static final int LAST_REPLAYED_ATTEMPT = 12;
+
+    /** An impure task may itself be what fills the heap. */
+    private static final int MAX_REPETITIONS = 3;
 
     /** Lowers the slots of a task that waits or runs, and lets steps run beside it. */
     interface Narrowing {
@@ -61,6 +65,8 @@ final class MemoryRetries {
     /** It outlives the rows, because a task that has made calls comes back as a new attempt. */
     private final Map<Key, Shortage> shortages = new LinkedHashMap<>();
 
+    private final Map<Key, Integer> repetitions = new LinkedHashMap<>();
+
     private final Map<TaskRow, Shortage> widened = new LinkedHashMap<>();
 
     MemoryRetries(WorkerSettings settings, WorkerPort port, Narrowing narrowing) {
@@ -86,8 +92,19 @@ final class MemoryRetries {
         return true;
     }
 
+    /** An impure task has run out of memory that others may have taken. Returns whether it is to run again. */
+    boolean failedImpure(TaskRow row) {
+        if (row.survivesExhaustion) {
+            repetitions.merge(new Key(row.graph, row.task), 1, Integer::sum);
+        }
+        return row.survivesExhaustion;
+    }
+
     /** Sets what a task needs that has become ready. */
     void size(TaskRow row) {
+        row.survivesExhaustion = row.isImpure()
+                && (repetitions.isEmpty()
+                        || repetitions.getOrDefault(new Key(row.graph, row.task), 0) < MAX_REPETITIONS);
         Shortage shortage = shortages.isEmpty() ? null : shortages.get(new Key(row.graph, row.task));
         if (shortage == null) {
             row.slots = ownSlots(row);
@@ -158,5 +175,6 @@ final class MemoryRetries {
 
     void forget(WorkerGraph graph) {
         shortages.keySet().removeIf(key -> key.graph() == graph);
+        repetitions.keySet().removeIf(key -> key.graph() == graph);
     }
 }

@@ -246,8 +246,16 @@ public final class Slots {
 
     /** Returns whether a started task that has run out of memory is to run again with fewer neighbours. */
     public boolean mayRunAgain(TaskRow row, long ranNanos, boolean wasDisplaced) {
-        boolean wasAlone = row.beganAlone && running.hasBegunLast(row);
-        return (wasDisplaced ? row.mayBeDisplaced() : !wasAlone) && memory.failed(row, ranNanos);
+        return (wasDisplaced ? row.mayBeDisplaced() : !wasAlone(row)) && memory.failed(row, ranNanos);
+    }
+
+    /** The same for an impure task. A replay harms nothing, so a workflow method gets one even if it ran alone. */
+    public boolean mayRepeat(TaskRow row, boolean isWorkflow) {
+        return (isWorkflow || !wasAlone(row)) && memory.failedImpure(row);
+    }
+
+    private boolean wasAlone(TaskRow row) {
+        return row.beganAlone && running.hasBegunLast(row);
     }
 
     private void narrow(TaskRow row, int slots) {

@@ -102,6 +102,9 @@ public final class TaskRow {
     /** Whether it waits for additional slots, of which another worker would not know. */
     public boolean staysHere;
 
+    /** Whether it is impure, and may still be repeated if it runs out of memory. It changes only while the task has no slot. */
+    public boolean survivesExhaustion;
+
     /** Whether no other task ran when it began. */
     public boolean beganAlone;
 

@@ -177,6 +177,17 @@ class SupervisorTest {
     }
 
     @Test
+    void aCancellationIsCommittedEvenOnAFullDisk() {
+        submit(true);
+        host.disk = SpaceLevel.NO_WRITES;
+
+        List<ClientReply> replies = ask(client -> new GraphCommand.CancelGraph("it fills the disk", client));
+
+        assertThat(replies).hasExactlyElementsOfTypes(ClientReply.Accepted.class);
+        assertThat(status().state()).isEqualTo(GraphStatus.State.CANCELLED);
+    }
+
+    @Test
     void aRetryOnAFullDiskIsCommittedOnceThereIsRoom() {
         startAfter(bench -> bench.fail("worker", 0));
         host.disk = SpaceLevel.NO_WRITES;

@@ -11,6 +11,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.Sharing;
 import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.attribute.AttributeKeys;
@@ -29,7 +30,7 @@ public final class GraphActions {
     /** A passivated graph learns of changed code only after the first request has made it ask its workers. */
     private static final int ASKS = 5;
 
-    private static final Executor LATER = CompletableFuture.delayedExecutor(400, TimeUnit.MILLISECONDS);
+    private static final Executor LATER = Delays.executor(400, TimeUnit.MILLISECONDS);
 
     private GraphActions() {}
 

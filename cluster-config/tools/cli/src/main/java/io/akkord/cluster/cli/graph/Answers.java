@@ -4,6 +4,7 @@ import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.cluster.cli.output.ErrorReport;
 import io.akkord.cluster.internal.message.SpellingSuggestion;
 import io.akkord.cluster.node.ClusterAccess;
@@ -36,8 +37,7 @@ public final class Answers {
     /** An answer that may take its time. */
     static <T> T within(CompletionStage<T> stage, long nanos) throws TimeoutException {
         try {
-            return stage.toCompletableFuture()
-                    .orTimeout(nanos, TimeUnit.NANOSECONDS)
+            return Delays.orTimeout(stage.toCompletableFuture(), nanos, TimeUnit.NANOSECONDS)
                     .join();
         } catch (CompletionException e) {
             Throwable error = ErrorReport.unwrap(e);

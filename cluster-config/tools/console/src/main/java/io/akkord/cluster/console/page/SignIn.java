@@ -6,6 +6,7 @@ import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Results;
 import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.cluster.console.run.GraphSource;
 import io.akkord.cluster.http.server.Exchange;
 import io.akkord.cluster.tls.Tokens;
@@ -89,9 +90,10 @@ final class SignIn {
         }
         ClusterAdmin admin = cluster().admin();
         // The server has few threads, and they must not wait for a cluster that is away.
-        Right right = Results.await(CompletableFuture.supplyAsync(
-                                () -> Optional.of(admin.identify(pass)), DaemonThreads.executor("akkord-console"))
-                        .completeOnTimeout(Optional.empty(), BELIEVED.toSeconds() / 2, TimeUnit.SECONDS))
+        CompletableFuture<Optional<Right>> answer = CompletableFuture.supplyAsync(
+                () -> Optional.of(admin.identify(pass)), DaemonThreads.executor("akkord-console"));
+        Right right = Results.await(
+                        Delays.completeOnTimeout(answer, Optional.empty(), BELIEVED.toSeconds() / 2, TimeUnit.SECONDS))
                 .orElseThrow(() -> new ClusterUnavailableException("no coordinator answers"));
         accepted.put(pass, new Checked(right, System.nanoTime()));
         return right;

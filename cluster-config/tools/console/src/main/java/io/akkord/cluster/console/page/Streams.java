@@ -2,6 +2,7 @@ package io.akkord.cluster.console.page;
 
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.http.server.Exchange;
 import java.io.IOException;
@@ -53,10 +54,11 @@ final class Streams implements AutoCloseable {
             while (isWanted(this)) {
                 long began = System.nanoTime();
                 CompletableFuture<Boolean> answered = new CompletableFuture<>();
-                answered.orTimeout(SILENCE.toMillis(), TimeUnit.MILLISECONDS).exceptionally(late -> {
-                    publish(trouble(new ClusterUnavailableException("no coordinator answers")));
-                    return false;
-                });
+                Delays.orTimeout(answered, SILENCE.toMillis(), TimeUnit.MILLISECONDS)
+                        .exceptionally(late -> {
+                            publish(trouble(new ClusterUnavailableException("no coordinator answers")));
+                            return false;
+                        });
                 String text = answer();
                 answered.complete(true);
                 publish(text);

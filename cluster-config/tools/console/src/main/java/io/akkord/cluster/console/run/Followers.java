@@ -4,6 +4,7 @@ import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphId;
 import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.concurrent.Delays;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -44,9 +45,8 @@ public final class Followers {
     public Sight of(GraphId graph) {
         Reading reading = readOn(graph);
         Follower follower = reading.follower();
-        boolean isDone = reading.done()
-                .thenApply(done -> true)
-                .completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        boolean isDone = Delays.completeOnTimeout(
+                        reading.done().thenApply(done -> true), false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         if (!isDone && source.isLive() && follower.silentNanos() > SILENCE.toNanos()) {
             throw new ClusterUnavailableException("no coordinator answers");

@@ -4,6 +4,7 @@ import io.akkord.actors.measure.Measurement;
 import io.akkord.actors.measure.MeasurementLines;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.api.internal.DaemonThreads;
+import io.akkord.api.internal.concurrent.Delays;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -41,8 +42,8 @@ public final class MeasurementCache {
 
     /** In the order in which they were written; after the patience, those that are read. */
     public List<Measurement> all(Duration patience) {
-        readOn().handle((done, failure) -> true)
-                .completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
+        Delays.completeOnTimeout(
+                        readOn().handle((done, failure) -> true), false, patience.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         return known();
     }

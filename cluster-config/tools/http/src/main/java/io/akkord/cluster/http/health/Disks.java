@@ -3,7 +3,7 @@ package io.akkord.cluster.http.health;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
-import io.akkord.execution.checkpoint.SpaceGauge;
+import io.akkord.execution.space.SpaceGauge;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

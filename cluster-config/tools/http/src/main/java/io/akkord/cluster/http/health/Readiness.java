@@ -5,7 +5,7 @@ import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.core.space.SpaceLevel;
-import io.akkord.execution.checkpoint.SpaceGauge;
+import io.akkord.execution.space.SpaceGauge;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.store.LeaseFence;
 import java.nio.file.Files;

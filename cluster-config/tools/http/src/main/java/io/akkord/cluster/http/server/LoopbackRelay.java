@@ -1,5 +1,6 @@
 package io.akkord.cluster.http.server;
 
+import io.akkord.api.internal.concurrent.Delays;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -13,7 +14,6 @@ import java.nio.channels.CompletionHandler;
 import java.nio.channels.ShutdownChannelGroupException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -69,7 +69,7 @@ final class LoopbackRelay implements AutoCloseable {
                             forwardTo(server);
                             connect(peer, server);
                         },
-                        () -> CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run)
+                        () -> Delays.executor(100, TimeUnit.MILLISECONDS, Runnable::run)
                                 .execute(() -> forwardTo(server))));
     }
 

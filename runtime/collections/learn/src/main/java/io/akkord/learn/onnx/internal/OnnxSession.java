@@ -6,6 +6,7 @@ import ai.onnxruntime.OnnxValue;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.TensorInfo;
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
@@ -19,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -35,8 +35,7 @@ public final class OnnxSession implements AutoCloseable {
 
     private record Shared(LoadedNetworks<LoadedNetwork> networks) implements AutoCloseable {
         Shared() {
-            this(new LoadedNetworks<>(
-                    CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, Runnable::run)));
+            this(new LoadedNetworks<>(Delays.executor(IDLE_SECONDS, TimeUnit.SECONDS, Runnable::run)));
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.akkord.api.Session;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.api.internal.TaskLocals;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.stream.client.Clients;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.internal.points.ConnectorPoints;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -135,7 +135,7 @@ final class SinkThread<T> implements AutoCloseable {
     /** The call itself holds the stream's lease, so the pool does not notice that the stream was paused or has moved. */
     private synchronized void closeUnlessAwaited() {
         int seen = waits;
-        CompletableFuture.delayedExecutor(ABANDONMENT.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+        Delays.executor(ABANDONMENT.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(() -> closeIfStill(seen));
     }
 

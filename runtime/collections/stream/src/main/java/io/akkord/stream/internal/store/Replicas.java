@@ -1,6 +1,7 @@
 package io.akkord.stream.internal.store;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.memory.HeapReserve;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +33,8 @@ public final class Replicas implements AutoCloseable {
         thread.setContextClassLoader(null);
         return thread;
     });
-    private final Future<?> sweeps = sweeper.scheduleWithFixedDelay(this::closeUnused, 1, 1, TimeUnit.MINUTES);
+    private final Future<?> sweeps =
+            sweeper.scheduleWithFixedDelay(() -> HeapReserve.retry(this::closeUnused), 1, 1, TimeUnit.MINUTES);
     private boolean isClosed;
 
     public static Replicas ofWorker() {

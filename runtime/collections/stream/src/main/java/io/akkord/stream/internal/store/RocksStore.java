@@ -1,6 +1,7 @@
 package io.akkord.stream.internal.store;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.scratch.LibraryFolder;
 import io.akkord.storage.Storage;
@@ -47,6 +48,8 @@ final class RocksStore implements SortedStore {
     private final MemoryBudget budget = MemoryBudget.of(TaskEnvironment.current());
     private final Path folder;
     private final RocksDB database;
+    private final DiskReserve reserve = DiskReserve.current();
+    private long bytesApplied;
 
     /** Takes over a folder that is empty or holds the files of a snapshot. */
     RocksStore(Path folder) throws IOException {
@@ -155,11 +158,15 @@ final class RocksStore implements SortedStore {
 
     @Override
     public void apply(ByteReader changes) {
+        if (reserve.room(bytesApplied) < 0) {
+            throw new UncheckedIOException(reserve.refusal());
+        }
         try (WriteBatch batch = new WriteBatch();
                 WriteOptions unlogged = new WriteOptions().setDisableWAL(true)) {
             while (changes.hasMore()) {
                 byte[] key = changes.sized();
                 byte[] value = changes.sized();
+                bytesApplied += key.length + value.length;
                 if (value.length == 0) {
                     batch.delete(key);
                 } else {

@@ -1,12 +1,15 @@
-package io.akkord.execution.checkpoint;
+package io.akkord.execution.space;
 
 import io.akkord.core.space.FreeSpace;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.space.SpaceLimits;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The free space of the disks that a node writes to, and what it allows. Read again when it is asked for, at most every
@@ -16,12 +19,16 @@ public final class SpaceGauge implements FreeSpace {
 
     private static final long FRESH_NANOS = 20_000_000;
 
+    /** A write that fails halfway is worse than none. */
+    private static final long MIN_COMMIT_BYTES = 256 << 10;
+
     private final LongSupplier gauge;
     private final String where;
     private final SpaceLimits limits;
     private long free;
     private long readNanos = System.nanoTime() - FRESH_NANOS - 1;
     private SpaceLevel level = SpaceLevel.AMPLE;
+    private @Nullable Ballast ballast;
 
     /**
      * A gauge of any sort.
@@ -44,6 +51,22 @@ public final class SpaceGauge implements FreeSpace {
     /** A gauge that always shows enough. */
     public static SpaceGauge unlimited() {
         return new SpaceGauge(() -> Long.MAX_VALUE, "", SpaceLimits.NONE);
+    }
+
+    /** Keeps a file of that name while there is ample space, to be deleted when a cancellation needs the room. */
+    public synchronized SpaceGauge withBallast(Path file) {
+        ballast = new Ballast(file);
+        return this;
+    }
+
+    /** Whether two directories are, or will be, on the same disk. That is assumed if it cannot be found out. */
+    public static boolean mayShareDisk(Path one, Path other) {
+        try {
+            return Files.getFileStore(existing(one).toPath())
+                    .equals(Files.getFileStore(existing(other).toPath()));
+        } catch (IOException _) {
+            return true;
+        }
     }
 
     private static long leastFree(List<File> files) {
@@ -69,6 +92,9 @@ public final class SpaceGauge implements FreeSpace {
             readNanos = now;
             free = gauge.getAsLong();
             level = limits.level(free, level);
+            if (ballast != null && level.compareTo(SpaceLevel.NO_DISPATCH) < 0) {
+                ballast.restore();
+            }
         }
         return level;
     }
@@ -83,12 +109,20 @@ public final class SpaceGauge implements FreeSpace {
     }
 
     @Override
+    public synchronized boolean makeRoomToCancel() {
+        if (ballast != null && gauge.getAsLong() < Ballast.BYTES) {
+            ballast.drop();
+        }
+        return gauge.getAsLong() >= MIN_COMMIT_BYTES;
+    }
+
+    @Override
     public synchronized String refusal() {
         return "new graphs are rejected: the disk of " + where + " has " + (free >> 20)
                 + " MiB free, below the minimum of "
                 + (limits.admission() >> 20)
                 + " MiB (akkord.storage.stop-admission-below); free up disk space, for"
-                + " example with \"akkord journal prune --keep N --cluster HOST:PORT\", and submit again";
+                + " example by cancelling the jobs that write to it or with \"akkord journal prune --keep N --cluster HOST:PORT\", and submit again";
     }
 
     @Override
