@@ -16,6 +16,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>

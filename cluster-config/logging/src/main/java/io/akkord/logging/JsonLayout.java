@@ -4,6 +4,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
 import ch.qos.logback.core.encoder.JsonEscapeUtil;
+import io.akkord.api.internal.Redaction;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,9 @@ public final class JsonLayout extends LayoutBase<ILoggingEvent> {
     private static void text(StringBuilder line, String name, @Nullable String value) {
         if (value != null) {
             line.append(",\"").append(JsonEscapeUtil.jsonEscapeString(name));
-            line.append("\":\"").append(JsonEscapeUtil.jsonEscapeString(value)).append('"');
+            line.append("\":\"")
+                    .append(JsonEscapeUtil.jsonEscapeString(Redaction.credentials(value)))
+                    .append('"');
         }
     }
 }

@@ -3,7 +3,7 @@ package io.akkord.logging;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.DefaultJoranConfigurator;
@@ -13,6 +13,7 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import io.akkord.api.internal.Redaction;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
@@ -93,7 +94,7 @@ public final class QuietLogging extends ContextAwareBase implements Configurator
     }
 
     private static Appender<ILoggingEvent> console(LoggerContext context, Level level) {
-        Encoder<ILoggingEvent> encoder = "json".equals(System.getProperty(FORMAT)) ? json() : text(level);
+        Encoder<ILoggingEvent> encoder = "json".equals(System.getProperty(FORMAT)) ? json() : text(context, level);
         encoder.setContext(context);
         encoder.start();
         ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
@@ -104,9 +105,18 @@ public final class QuietLogging extends ContextAwareBase implements Configurator
         return appender;
     }
 
-    private static Encoder<ILoggingEvent> text(Level level) {
-        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
-        encoder.setPattern(level.isGreaterOrEqual(Level.WARN) ? PATTERN : FULL_PATTERN);
+    private static Encoder<ILoggingEvent> text(LoggerContext context, Level level) {
+        PatternLayout layout = new PatternLayout() {
+            @Override
+            public String doLayout(ILoggingEvent event) {
+                return Redaction.credentials(super.doLayout(event));
+            }
+        };
+        layout.setContext(context);
+        layout.setPattern(level.isGreaterOrEqual(Level.WARN) ? PATTERN : FULL_PATTERN);
+        layout.start();
+        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+        encoder.setLayout(layout);
         return encoder;
     }
 

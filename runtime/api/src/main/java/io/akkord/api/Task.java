@@ -4,6 +4,7 @@ import io.akkord.api.internal.Choice;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.Declaration;
 import io.akkord.api.internal.FormerTask;
+import io.akkord.api.internal.Redaction;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.time.Instant;
@@ -858,18 +859,20 @@ public final class Task<T> {
 
     /**
      * Returns a copy with a key that identifies the task in errors, in {@code akkord result} and in
-     * {@code akkord explain}. The key must be unique in the graph. Fusion never eliminates a task that has a key.
+     * {@code akkord explain}. The key must be unique in the graph. Fusion never eliminates a task that has a key. If it
+     * contains credentials, such as the signature of a URL, they are masked, but the key as given still finds the task.
      *
      * @param value the key, with 1 to 1,000 characters
      * @throws IllegalArgumentException if the key is empty, exceeds 1,000 characters or contains a NUL character
      * @see GraphHandle#result(String)
      */
     public Task<T> withKey(String value) {
-        if (value.isEmpty() || value.length() > 1000 || value.indexOf('\0') >= 0) {
+        String stored = Redaction.name(value);
+        if (stored.isEmpty() || stored.length() > 1000 || stored.indexOf('\0') >= 0) {
             throw new IllegalArgumentException(
-                    "a key must have 1 to 1000 characters and no NUL; this one has " + value.length() + " characters");
+                    "a key must have 1 to 1000 characters and no NUL; this one has " + stored.length() + " characters");
         }
-        return new Task<>(kind, operation, inputs, literal, Optional.of(value), options);
+        return new Task<>(kind, operation, inputs, literal, Optional.of(stored), options);
     }
 
     /**

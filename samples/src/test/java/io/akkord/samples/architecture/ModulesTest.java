@@ -43,7 +43,7 @@ class ModulesTest {
             "network: api storage array image bag table learn",
             "persistence: api core execution storage",
             "actors: api core execution persistence",
-            "logging:",
+            "logging: api",
             "node: api core execution persistence actors",
             "cli: simulation " + NODE,
             "http: " + NODE,

@@ -1,8 +1,13 @@
 package io.akkord.api.internal;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -55,16 +60,87 @@ public final class Redaction {
     private static final Pattern UNQUOTED_SECRET =
             Pattern.compile("((?:" + NAME_IN_TEXT + "=(?!>)|(?i:password):(?!=)) *+)(?!\\*{3})[^\\s&;\"']++");
 
+    /** Also matches in a URL that is part of HTML, of JSON or of another URL's query. */
+    private static final Pattern SECRET_PARAMETER =
+            Pattern.compile("((?:[?&;]|%3[Ff]|%26|\\\\u0026)(?:(?i:sig)|[\\w.-]{0,40}?"
+                    + "(?:(?!(?i:pass)\\d?\\b)" + SECRET_NAME + "|(?i:signature|credential|accountkey)))(?:=|%3[Dd]))"
+                    + "(?!\\*{3})[^\\s&;\"'<>]++");
+
+    private static final String HEADER_START = "\\\\?[\"']?\\s*+(?:->|=>|[:=])\\s*+[\\[\"'\\\\]*+";
+    private static final String HEADER_PARAMETER = "[\\w-]++=(?:\"[^\"]*+\"|[^\\s,\"']++)";
+    private static final String HEADER_VALUE =
+            "(?!\\*{3})(?:" + HEADER_PARAMETER + "(?:,\\s*+" + HEADER_PARAMETER + "){0,20}|[^\\s,;\"'\\\\\\])}]++)";
+
+    /** Tells a credential from a word, because "authorization: declined" is ordinary text. */
+    private static final String LIKE_A_KEY = "(?=[\\w.~+/:=-]{12})(?=[\\w.~+/:-]*[\\d=]|[\\w-]{24})";
+
+    private static final Pattern AUTHORIZATION = Pattern.compile("(?i)(authorization" + HEADER_START
+            + "(?:(?:basic|bearer|digest|negotiate|ntlm|oauth|api-?key) ++|(?-i:Token) ++|[\\w-]{2,20} ++" + LIKE_A_KEY
+            + "|(?!aws4-|goog4-)" + LIKE_A_KEY + ")"
+            + "|\\bx-(?:[a-z]{1,10}-)?(?:api-key|(?:auth|security)-token)" + HEADER_START
+            + "|\\bbearer ++" + LIKE_A_KEY + "(?![a-z_]++=\"))" + HEADER_VALUE);
+
+    /** The group matches what stays: comments, names, and the sizes of decimal types. */
+    private static final Pattern SQL_TOKEN =
+            Pattern.compile("(--.*+|\"[^\"]*+\"|DECIMAL\\([\\d, ]++\\)|(?!(?i:true|false)\\b)[a-zA-Z_]\\w*+)"
+                    + "|(?:'[^']*+')++|\\d[\\w.]*+(?:(?<=[eE])[+-]\\d++)?|[a-zA-Z]++");
+
+    private static final Pattern SQL_ERROR = Pattern.compile(
+            "(?s)(\\b(?:Conversion|Invalid Input|Invalid|Out of Range|Constraint|Not implemented|INTERNAL) Error: |\\sLINE \\d+: ).*");
+
+    private static final int DIGEST_BYTES = 12;
+
     private Redaction() {}
 
     /**
-     * Masks the credentials of URLs, and values with names such as {@code password}, in what a user's code has printed, thrown or
+     * Masks only what certainly is a credential: the user and password of a URL, its signature and other secret parameters, and
+     * the values of authorization headers. It suits text that is stored, and that programs get back.
+     */
+    public static String credentials(String text) {
+        // Each key of a task comes here, so a pattern runs only if it can match.
+        String rest = text.contains("@") ? CREDENTIALS_IN_TEXT.matcher(text).replaceAll("$1" + MASK + "@") : text;
+        if (rest.contains("=") || rest.contains("%3")) {
+            rest = SECRET_PARAMETER.matcher(rest).replaceAll("$1" + MASK);
+        }
+        String lower = rest.toLowerCase(Locale.ROOT);
+        return lower.contains("authorization") || lower.contains("bearer") || lower.contains("x-")
+                ? AUTHORIZATION.matcher(rest).replaceAll("$1" + MASK)
+                : rest;
+    }
+
+    /** Returns a name without its {@link #credentials}. Different names stay different. */
+    public static String name(String name) {
+        String masked = credentials(name);
+        return masked.equals(name) ? name : masked + " " + digest(name);
+    }
+
+    /** Identifies a secret text without revealing it. */
+    public static String digest(String text) {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(hash, 0, DIGEST_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Masks the constants of generated SQL, in which the planner has replaced bound values and all that follows from them. */
+    public static String sqlConstants(String sql) {
+        return SQL_TOKEN.matcher(sql).replaceAll(token -> token.group(1) == null ? "?" : "$1");
+    }
+
+    /** Masks the end of a message from the first place where DuckDB may quote a value or a statement. */
+    public static String sqlError(String message) {
+        return SQL_ERROR.matcher(message).replaceFirst("$1" + MASK);
+    }
+
+    /**
+     * Masks {@link #credentials}, and values with names such as {@code password}, in what a user's code has printed, thrown or
      * returned. Unlike {@link #message} it keeps everything else, because people rely on this text.
      */
     public static String text(String text) {
-        String withoutUrls = CREDENTIALS_IN_TEXT.matcher(text).replaceAll("$1" + MASK + "@");
         return UNQUOTED_SECRET
-                .matcher(QUOTED_SECRET.matcher(withoutUrls).replaceAll("$1" + MASK))
+                .matcher(QUOTED_SECRET.matcher(credentials(text)).replaceAll("$1" + MASK))
                 .replaceAll("$1" + MASK);
     }
 
@@ -131,8 +207,8 @@ public final class Redaction {
 
     /** Redacts the URLs in a message of a library, and masks all that follows an assignment such as {@code password=}. */
     public static String message(String message) {
-        return maskAssignment(
-                URL_IN_TEXT.matcher(message).replaceAll(url -> Matcher.quoteReplacement(address(url.group()))));
+        return maskAssignment(credentials(
+                URL_IN_TEXT.matcher(message).replaceAll(url -> Matcher.quoteReplacement(address(url.group())))));
     }
 
     /** Redacts a message that may quote the given URL, which may contain blanks. */

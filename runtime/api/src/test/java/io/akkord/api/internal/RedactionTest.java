@@ -8,6 +8,8 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RedactionTest {
 
@@ -86,6 +88,60 @@ class RedactionTest {
                 .contains("IllegalStateException: failed", "***@host", "refused")
                 .doesNotContain("Zebra");
         assertThat(Redaction.exception(harmless, Redaction::message)).isSameAs(harmless);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "https://b.s3.invalid/k?X-Amz-Algorithm=A&X-Amz-Credential=Zebra%2F1&X-Amz-Security-Token=Zebra&X-Amz-Signature=Zebra",
+                "https://b.invalid/k?AWSAccessKeyId=id&Expires=1&Signature=Zebra%3D",
+                "https://a.blob.invalid/c/k?sv=2024-11-04&amp;sig=Zebra%2B",
+                "https://storage.invalid/b/k?X-Goog-Credential=Zebra&x-goog-signature=Zebra",
+                "{\"url\":\"https://h.invalid/k?a=1\\u0026sig=Zebra\"}",
+                "https://proxy.invalid/?to=https%3A%2F%2Fh.invalid%2Fk%3Fsig%3DZebra",
+                "https://h.invalid/k?access_token=Zebra",
+                "AccountName=a;AccountKey=Zebra==;",
+                "amqp://ada:Zebra@h.invalid",
+                "401 for GET /charges, Authorization: Bearer Zebra",
+                "proxy-authorization: basic Zebra==",
+                "{\"Authorization\": \"Token Zebra\"}",
+                "{\\\"Authorization\\\":\\\"Bearer Zebra\\\"}",
+                "headers {Accept=[*/*], Authorization=[Bearer Zebra]}",
+                "Authorization: Zebra0123456789",
+                "Authorization: SharedKey account:Zebra0123=",
+                "Authorization: AWS4-HMAC-SHA256 Credential=Zebra/1, SignedHeaders=host;range, Signature=Zebra",
+                "Authorization: Digest username=\"ada\", response=\"Zebra\"",
+                "X-Api-Key: Zebra",
+                "invalid Bearer eyJhbGciOiJIUzI1NiJ9.Zebra.x"
+            })
+    void noRedactionKeepsASignatureOrAnAuthorizationHeader(String text) {
+        String masked = Redaction.credentials(text);
+
+        assertThat(List.of(masked, Redaction.text(text), Redaction.message(text), Redaction.name(text)))
+                .noneMatch(shown -> shown.contains("Zebra"));
+        assertThat(Redaction.credentials(masked)).isEqualTo(masked);
+        assertThat(Redaction.name(text)).isNotEqualTo(Redaction.name(text.replace("Zebra", "Zebu0")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "card authorization: declined",
+                "authorization=insufficient-funds for order 7",
+                "the bearer of this note",
+                "WWW-Authenticate: Bearer error_description=\"expired\"",
+                "unexpected token=FOO",
+                "https://shop.invalid/a?design=7&bypass=1"
+            })
+    void theStoredTextOfAnExceptionKeepsWhatOnlyResemblesACredential(String text) {
+        assertThat(Redaction.credentials(text)).isEqualTo(text);
+    }
+
+    @Test
+    void generatedSqlKeepsItsShapeAndLosesItsConstants() {
+        assertThat(Redaction.sqlConstants("-- 2 tasks\nFROM input1 WHERE \"a'#1\" IN ('x''y', '\"', 1.5e-7, true)"
+                        + " AND b = CAST(12.5 AS DECIMAL(4,1))"))
+                .isEqualTo("-- 2 tasks\nFROM input1 WHERE \"a'#1\" IN (?, ?, ?, ?) AND b = CAST(? AS DECIMAL(4,1))");
     }
 
     @Test

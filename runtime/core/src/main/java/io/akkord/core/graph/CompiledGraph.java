@@ -2,6 +2,7 @@ package io.akkord.core.graph;
 
 import io.akkord.api.TaskOptions;
 import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.Redaction;
 import io.akkord.core.collection.IntColumn;
 import io.akkord.core.collection.IntMap;
 import java.util.ArrayList;
@@ -261,7 +262,8 @@ public final class CompiledGraph {
 
     /** The requested task of this name, the first of several; -1 if there is none. */
     public int findOutput(String name) {
-        int place = outputsByName.find(name);
+        int given = outputsByName.find(name);
+        int place = given >= 0 ? given : outputsByName.find(Redaction.name(name));
         return place < 0 ? -1 : outputs.get(place);
     }
 
@@ -322,7 +324,7 @@ public final class CompiledGraph {
     /** The task with this key, -1 if there is none. */
     public int find(String key) {
         int task = keys.find(key);
-        return task >= 0 ? task : findDerived(key);
+        return task >= 0 ? task : Math.max(keys.find(Redaction.name(key)), findDerived(key));
     }
 
     private int findDerived(String key) {

@@ -52,7 +52,7 @@ public record Failure(String type, String message, List<String> stack, List<Fail
 
     /** A failure that the runtime itself found, without a stack. */
     public static Failure of(String type, String message) {
-        return new Failure(type, message, List.of(), List.of());
+        return new Failure(type, Redaction.credentials(message), List.of(), List.of());
     }
 
     /** The stack without the notes. */
@@ -91,7 +91,7 @@ public record Failure(String type, String message, List<String> stack, List<Fail
         return UnicodeText.abbreviate(text, SUMMARY_CHARS, "…").replaceAll("\\s+", " ");
     }
 
-    /** For display, so secrets are redacted. The exception that a program gets is not changed. */
+    /** For display, so it also masks what only looks like a secret, which the exception that a program gets keeps. */
     @Override
     public String toString() {
         return message.isEmpty() ? type : type + ": " + Redaction.text(message);

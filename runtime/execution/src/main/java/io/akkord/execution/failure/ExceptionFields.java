@@ -1,6 +1,7 @@
 package io.akkord.execution.failure;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.internal.Redaction;
 import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.bean.BeanTypes;
@@ -8,6 +9,8 @@ import io.akkord.execution.value.bean.RefusedClasses;
 import io.akkord.execution.value.layout.Members;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.net.URI;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Iterator;
@@ -25,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class ExceptionFields {
     /** The text for fields that cannot travel. */
     private static final String REFUSED = "-";
+
+    private static final int MAX_DEPTH = 3;
 
     private final JdkState jdk;
     private final List<Field> fields;
@@ -73,13 +78,16 @@ public final class ExceptionFields {
     @SuppressWarnings("ReferenceEquality")
     private Object valueOf(Throwable thrown) throws Throwable {
         Map<String, @Nullable Object> values = new LinkedHashMap<>(jdk.read(thrown));
+        values.replaceAll((name, value) -> withoutCredentials(value, 0));
         List<String> names = members.layout().names();
         for (int i = 0; i < fields.size(); i++) {
-            values.put(names.get(i), open(i).get(thrown));
+            Object value = open(i).get(thrown);
+            Object masked = withoutCredentials(value, 0);
+            values.put(names.get(i), fields.get(i).getType().isInstance(masked) ? masked : value);
         }
         String message = jdk.message(thrown);
         if (!Objects.equals(message, thrown.getMessage()) || "".equals(message)) {
-            values.put(JdkState.MESSAGE, message);
+            values.put(JdkState.MESSAGE, withoutCredentials(message, 0));
         }
         Throwable cause = thrown.getCause();
         List<String> causes = values.keySet().stream()
@@ -87,6 +95,38 @@ public final class ExceptionFields {
                 .toList();
         causes.forEach(values::remove);
         return List.of(values, causes);
+    }
+
+    /** Masks texts and addresses, also in lists and in maps such as a request's headers. Other values are returned themselves. */
+    private static @Nullable Object withoutCredentials(@Nullable Object value, int depth) {
+        Object masked = switch (value) {
+            case String text -> Redaction.credentials(text);
+            case URI address -> URI.create(Redaction.credentials(address.toString()));
+            case List<?> list
+            when depth < MAX_DEPTH ->
+                new ArrayList<>(list.stream()
+                        .map(each -> withoutCredentials(each, depth + 1))
+                        .toList());
+            case Map<?, ?> map
+            when depth < MAX_DEPTH -> {
+                Map<@Nullable Object, @Nullable Object> copy = new LinkedHashMap<>();
+                map.forEach((name, each) -> copy.put(name, ofHeader(name, withoutCredentials(each, depth + 1))));
+                yield copy;
+            }
+            case null, default -> value;
+        };
+        return Objects.equals(value, masked) ? value : masked;
+    }
+
+    private static @Nullable Object ofHeader(@Nullable Object name, @Nullable Object value) {
+        if (!(name instanceof String && (value instanceof String || value instanceof List))) {
+            return value;
+        }
+        String start = name + ": ";
+        if (Redaction.credentials(start + value).equals(start + value)) {
+            return value;
+        }
+        return value instanceof List ? List.of(Redaction.MASK) : Redaction.MASK;
     }
 
     private Field open(int place) {

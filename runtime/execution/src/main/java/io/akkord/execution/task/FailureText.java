@@ -1,5 +1,6 @@
 package io.akkord.execution.task;
 
+import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.message.Failure;
 import io.akkord.execution.failure.ExceptionFields;
@@ -72,7 +73,7 @@ final class FailureText {
         int share = remaining == 1 ? left : left / 2;
         int before = left;
         String type = take(thrown.getClass().getName(), MOST_WORD_CHARS);
-        String message = take(messageOf(thrown), Math.min(MOST_MESSAGE_CHARS, share / 2));
+        String message = take(Redaction.credentials(messageOf(thrown)), Math.min(MOST_MESSAGE_CHARS, share / 2));
         String fields = codec == null ? null : fieldsOf(thrown, codec, share - (before - left));
         List<String> stack = new ArrayList<>();
         StackTraceElement[] frames = framesOf(thrown);

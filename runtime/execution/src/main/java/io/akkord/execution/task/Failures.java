@@ -1,6 +1,7 @@
 package io.akkord.execution.task;
 
 import io.akkord.api.RemoteException;
+import io.akkord.api.internal.Redaction;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.Failure;
 import io.akkord.execution.allow.AllowList;
@@ -22,7 +23,7 @@ public final class Failures {
 
     /**
      * The exception with its causes as text of at most 64 KiB. Cycles of causes end where they close; messages that are
-     * too long are cut; frames of the runtime below the user's code are left out. Never throws, whatever the exception's
+     * too long are cut, and credentials are masked; frames of the runtime below the user's code are left out. Never throws, whatever the exception's
      * own methods do.
      *
      * @param codec that of the graph; it encodes the fields unless it writes the oldest format
@@ -54,11 +55,20 @@ public final class Failures {
         return toThrowable(failure, new ValueCodec(AllowList.of(List.of()), loader));
     }
 
-    /** What a caller would get if a worker had thrown this: the exception itself, unless it or a cause cannot travel. */
+    /** What a caller would get if a worker had thrown this: the exception itself, unless it or a cause cannot travel as it is. */
     public static Throwable asFromWorker(Throwable thrown, ValueCodec codec) {
         Failure failure = of(thrown, codec.forCluster(ClusterVersion.NEWEST));
         Throwable made = toThrowable(failure, codec);
-        return hasAllTypes(made, failure) ? thrown : made;
+        return hasAllTypes(made, failure) && !hasCredentials(thrown) ? thrown : made;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An exception without secrets is returned as the same instance.
+    private static boolean hasCredentials(Throwable thrown) {
+        try {
+            return Redaction.exception(thrown, Redaction::credentials) != thrown;
+        } catch (RuntimeException | StackOverflowError unreadable) {
+            return false;
+        }
     }
 
     private static boolean hasAllTypes(@Nullable Throwable made, Failure failure) {

@@ -2,6 +2,7 @@ package io.akkord.cluster.console;
 
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.console.page.Report;
 import io.akkord.cluster.console.run.Run;
 import io.akkord.core.history.RunHistory;
 import io.akkord.core.history.Runs;
@@ -56,7 +57,7 @@ final class TraceCommand extends FileCommand {
 
     private static void add(Writer file, Json event) {
         try {
-            file.write(",\n" + event);
+            file.write(",\n" + Report.redacted(event));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,6 @@
 package io.akkord.stream.internal;
 
+import io.akkord.api.internal.Redaction;
 import java.io.IOException;
 
 /** The log of streams. */
@@ -11,7 +12,7 @@ public final class StreamLog {
     /** A task that is being cancelled logs nothing, because its failures mean nothing. */
     public static void warn(String message) {
         if (!Thread.currentThread().isInterrupted()) {
-            LOG.log(System.Logger.Level.WARNING, message);
+            LOG.log(System.Logger.Level.WARNING, Redaction.text(message));
         }
     }
 

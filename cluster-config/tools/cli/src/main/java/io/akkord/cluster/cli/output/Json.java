@@ -1,12 +1,19 @@
 package io.akkord.cluster.cli.output;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.akkord.api.internal.UnicodeText;
+import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * One JSON object on one line, its fields in the order in which they were put. Names are camelCase; durations carry their
@@ -15,6 +22,11 @@ import java.util.Optional;
 public final class Json {
 
     private final ObjectNode fields = JsonNodeFactory.instance.objectNode();
+
+    /** Made on first use, which most commands never come to. */
+    private static final class Parser {
+        static final JsonMapper JSON = new JsonMapper();
+    }
 
     private Json() {}
 
@@ -74,6 +86,26 @@ public final class Json {
     public Json putRaw(String name, String json) {
         fields.putRawValue(name, new RawValue(json));
         return this;
+    }
+
+    /** Returns a copy in which each text is replaced, at any depth. The function gets the name of its field and the text. */
+    public Json mapTexts(BinaryOperator<String> replacement) {
+        try {
+            Json copy = new Json();
+            copy.fields.setAll((ObjectNode) mapTexts("", Parser.JSON.readTree(toString()), replacement));
+            return copy;
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static JsonNode mapTexts(String field, JsonNode node, BinaryOperator<String> replacement) {
+        if (node instanceof ObjectNode object) {
+            object.properties().forEach(each -> each.setValue(mapTexts(each.getKey(), each.getValue(), replacement)));
+        } else if (node instanceof ArrayNode array) {
+            IntStream.range(0, array.size()).forEach(i -> array.set(i, mapTexts(field, array.get(i), replacement)));
+        }
+        return node.isTextual() ? TextNode.valueOf(replacement.apply(field, node.textValue())) : node;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.akkord.cluster.console.page;
 
+import io.akkord.api.internal.Redaction;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.console.run.Run;
 import io.akkord.core.explain.FailureAnalysis;
@@ -41,7 +42,14 @@ public final class Report {
 
     /** @param damage why there are not more events */
     public static String html(Run run, Optional<Damage> damage) {
-        return Page.carrying(compressed(new Report(run).answers(damage).toString()));
+        return Page.carrying(
+                compressed(redacted(new Report(run).answers(damage)).toString()));
+    }
+
+    /** A file is passed on, so it shows less than the console. */
+    public static Json redacted(Json content) {
+        return content.mapTexts((field, text) ->
+                field.equals("plan") ? Redaction.sqlConstants(text) : Redaction.sqlError(Redaction.credentials(text)));
     }
 
     private Json answers(Optional<Damage> damage) {

@@ -1,5 +1,6 @@
 package io.akkord.stream.internal.outbox;
 
+import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.stream.connect.RejectedRecordsException;
 import io.akkord.stream.internal.Outages;
@@ -205,7 +206,7 @@ final class Rejections {
     }
 
     private String reason(Exception cause) {
-        return sink + " has rejected it: " + cause;
+        return sink + " has rejected it: " + Redaction.credentials(String.valueOf(cause));
     }
 
     private String skipId(long number, String which) {

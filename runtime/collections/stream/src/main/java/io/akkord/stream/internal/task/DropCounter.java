@@ -1,5 +1,6 @@
 package io.akkord.stream.internal.task;
 
+import io.akkord.api.internal.Redaction;
 import io.akkord.stream.internal.Outages;
 import io.akkord.stream.internal.SkipIds;
 import io.akkord.stream.internal.store.StateAccessException;
@@ -43,7 +44,7 @@ final class DropCounter {
         if (Outages.isInterruption(failure)) {
             throw new StreamException("the task was interrupted", failure);
         }
-        SetAside record = origin.describe(SetAside.Kind.POISON, failure.toString());
+        SetAside record = origin.describe(SetAside.Kind.POISON, Redaction.credentials(failure.toString()));
         if (failure instanceof StateAccessException) {
             throw new IOException(Origin.place(record) + ": " + failure, failure);
         }
