@@ -122,6 +122,15 @@ final class Arrivals {
         return hasCaughtUp;
     }
 
+    /** Whether the broker has neither confirmed the subscription nor sent anything for a long time. */
+    synchronized boolean isUnanswered() {
+        return !isSubscribed && stored == received && System.nanoTime() - activeNanos >= STEADY;
+    }
+
+    synchronized boolean hasStored() {
+        return stored > 0;
+    }
+
     synchronized boolean isClosed() {
         return isClosed;
     }

@@ -78,9 +78,8 @@ final class ClientSettings {
         return seconds(IDLE).orElse(Duration.ofMinutes(15));
     }
 
-    /** It is empty if the broker is to be asked. */
-    Optional<Boolean> isMosquitto() {
-        return flag("mosquitto");
+    BrokerKind broker() {
+        return flag("mosquitto").map(BrokerKind::of).orElse(BrokerKind.UNKNOWN);
     }
 
     @Nullable

@@ -76,12 +76,21 @@ final class Connection implements AutoCloseable {
                 .nettyThreads(1)
                 .applicationScheduler(Schedulers.from(Runnable::run))
                 .applyExecutorConfig()
+                .addConnectedListener(context -> tolerateProperties())
                 .addDisconnectedListener(context -> {
                     isTakenOver = Troubles.isTakeover(context.getCause());
                     fail(Troubles.of(topics, context.getCause()));
                     ended.complete(true);
                 })
                 .buildAsync();
+    }
+
+    private void tolerateProperties() {
+        try {
+            LenientDecoder.install(reads.channel().orElseThrow());
+        } catch (NoSuchMethodException | RuntimeException | LinkageError e) {
+            fail(Troubles.unsupportedLibrary(source, e));
+        }
     }
 
     /** The library shares a thread among the clients of one executor, and {@link Arrivals} may block it. */
@@ -124,7 +133,9 @@ final class Connection implements AutoCloseable {
             }
             arrivals.add(Publishes.toMessage(publish));
             reads.received();
-        } catch (InterruptedException | IllegalAccessException | RuntimeException | LinkageError | OutOfMemoryError e) {
+        } catch (IllegalAccessException | LinkageError e) {
+            fail(Troubles.unsupportedLibrary(source, e));
+        } catch (InterruptedException | RuntimeException | OutOfMemoryError e) {
             abort(e);
         }
     }
@@ -143,7 +154,7 @@ final class Connection implements AutoCloseable {
         fail(Troubles.of(source, cause));
     }
 
-    private void fail(Exception cause) {
+    void fail(Exception cause) {
         if (!arrivals.isClosed()) {
             failure.compareAndSet(null, cause);
         }
@@ -168,8 +179,8 @@ final class Connection implements AutoCloseable {
         return settings;
     }
 
-    boolean isMosquitto() {
-        return subscriptions.isMosquitto();
+    BrokerKind broker() {
+        return subscriptions.broker();
     }
 
     List<String> filters() {

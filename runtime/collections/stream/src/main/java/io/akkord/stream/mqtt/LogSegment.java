@@ -23,7 +23,7 @@ record LogSegment(long first, Session session, String loss, List<byte[]> message
      * @param filters include all that the broker's session may be subscribed to
      * @param lastPacket the packet id of the last stored message that had one, or 0
      */
-    record Session(String logId, String clientId, List<String> filters, boolean isMosquitto, int lastPacket) {}
+    record Session(String logId, String clientId, List<String> filters, BrokerKind broker, int lastPacket) {}
 
     /** A segment without messages takes one offset, because its successor needs another name. */
     long end() {
@@ -37,7 +37,7 @@ record LogSegment(long first, Session session, String loss, List<byte[]> message
     byte[] encode() {
         ByteWriter head = new ByteWriter().oneByte(FORMAT).varLong(first).text(loss);
         head.text(session.logId()).text(session.clientId());
-        head.oneByte(session.isMosquitto() ? 1 : 0).varLong(session.lastPacket());
+        head.oneByte(session.broker().ordinal()).varLong(session.lastPacket());
         session.filters().forEach(head::text);
         List<byte[]> records = new ArrayList<>(List.of(head.toBytes()));
         records.addAll(messages);
@@ -59,12 +59,12 @@ record LogSegment(long first, Session session, String loss, List<byte[]> message
     private static Session session(ByteReader head) {
         String logId = head.text();
         String clientId = head.text();
-        boolean isMosquitto = head.oneByte() == 1;
+        BrokerKind broker = BrokerKind.values()[head.oneByte()];
         int lastPacket = (int) head.varLong();
         List<String> filters = new ArrayList<>();
         while (head.hasMore()) {
             filters.add(head.text());
         }
-        return new Session(logId, clientId, List.copyOf(filters), isMosquitto, lastPacket);
+        return new Session(logId, clientId, List.copyOf(filters), broker, lastPacket);
     }
 }

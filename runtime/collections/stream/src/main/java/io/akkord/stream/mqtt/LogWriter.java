@@ -10,20 +10,26 @@ import java.util.stream.Stream;
 /**
  * Appends the messages of one connection to the log, and notes there what the broker has lost. For one thread.
  *
- * <p>Mosquitto numbers the packets of a session consecutively, and also uses up a number for each message that it drops.
- * A gap therefore shows a loss. Other brokers may choose any free number. For that reason, an equal number and content
- * do not prove that a message is a duplicate, and none is left out.
+ * <p>A gap in the packet ids counts as a loss unless the broker is known not to be Mosquitto; see {@link BrokerKind}. Because
+ * brokers may use a number again, an equal number and content do not prove that a message is a duplicate, and none is left
+ * out.
  */
 final class LogWriter {
 
     private static final int PACKET_IDS = 65_535;
     private static final int MOST_CLAIMS = 5;
 
+    /** Brokers that number each connection anew begin at 1, or behind a few reserved ids. */
+    private static final int MAX_FIRST_ID = 64;
+
     private final MessageLog log;
     private final MqttTopics source;
     private LogSegment.Session session;
     private long end;
     private boolean hasSeenPacket;
+
+    /** The id of this connection's first message that is no repetition, or 0. */
+    private int firstId;
 
     private LogWriter(MessageLog log, MqttTopics source, LogSegment claim) {
         this.log = log;
@@ -55,7 +61,10 @@ final class LogWriter {
         }
         String id = UUID.randomUUID().toString();
         return new LogSegment(
-                0, new LogSegment.Session(id, source.clientId(), source.filters(), false, 0), "", List.of());
+                0,
+                new LogSegment.Session(id, source.clientId(), source.filters(), BrokerKind.UNKNOWN, 0),
+                "",
+                List.of());
     }
 
     private static LogSegment after(LogSegment newest, MqttTopics source, LogSurvey stored, boolean hasSession) {
@@ -79,7 +88,7 @@ final class LogWriter {
                 known.logId(),
                 source.clientId(),
                 filters,
-                continues && known.isMosquitto(),
+                continues ? known.broker() : BrokerKind.UNKNOWN,
                 loss.isEmpty() ? known.lastPacket() : 0);
         return new LogSegment(Math.max(read, newest.end()), session, loss, List.of());
     }
@@ -96,21 +105,27 @@ final class LogWriter {
      * Makes messages durable, and returns false if another writer has taken the log over.
      *
      * @param filters those that the session may be subscribed to now
+     * @param told what the settings or the broker itself say about it
      */
-    boolean append(List<Message> messages, List<String> filters, boolean isMosquitto) throws IOException {
+    boolean append(List<Message> messages, List<String> filters, BrokerKind told) throws IOException {
+        BrokerKind broker = told.orElse(session.broker());
         int last = session.lastPacket();
         long dropped = 0;
         for (Message message : messages) {
-            if (message.packet().id() != 0) {
-                dropped += skipped(last, message.packet());
-                last = message.packet().id();
+            Message.Packet packet = message.packet();
+            if (packet.id() != 0) {
+                int skipped = skipped(last, packet);
+                broker = skipped > 0 && startsOver(last, packet.id()) ? broker.orElse(BrokerKind.OTHER) : broker;
+                dropped += skipped;
+                last = packet.id();
                 hasSeenPacket = true;
+                firstId = firstId == 0 && !packet.isRepeated() ? last : firstId;
             }
         }
         LogSegment segment = new LogSegment(
                 end,
-                new LogSegment.Session(session.logId(), session.clientId(), filters, isMosquitto, last),
-                isMosquitto && dropped > 0 ? drops(dropped) : "",
+                new LogSegment.Session(session.logId(), session.clientId(), filters, broker, last),
+                dropped > 0 ? drops(broker, dropped) : "",
                 messages.stream().map(Message::bytes).toList());
         if (!log.append(segment)) {
             return false;
@@ -126,10 +141,21 @@ final class LogWriter {
         return last == 0 || (!hasSeenPacket && packet.isRepeated() && skipped > PACKET_IDS / 2) ? 0 : skipped;
     }
 
-    private String drops(long count) {
-        return "Mosquitto has skipped " + count + " packet ids of " + source.label()
-                + ", so messages are lost. Its queue"
-                + " was full, they have expired, or another client with this id has taken them. To make room for a backlog,"
-                + " raise max_queued_messages and max_queued_bytes";
+    /** Whether the broker has gone back to its first id, as those do that number each connection anew or reuse free ids. */
+    private boolean startsOver(int last, int id) {
+        return id <= Math.min(last, MAX_FIRST_ID) && (firstId == 0 || id == firstId);
+    }
+
+    private String drops(BrokerKind broker, long count) {
+        String skipped = " has skipped " + count + " packet ids of " + source.label();
+        String causes = " Its queue was full, they have expired, or another client with this id has taken them."
+                + " To make room for a backlog, raise max_queued_messages and max_queued_bytes";
+        return switch (broker) {
+            case MOSQUITTO -> "Mosquitto" + skipped + ", so messages are lost." + causes;
+            case UNKNOWN ->
+                "The broker" + skipped + ", and does not tell its name. If it is Mosquitto, messages are lost." + causes
+                        + ". For another broker, put mosquitto=false into the file passed to withSettings";
+            case OTHER -> "";
+        };
     }
 }

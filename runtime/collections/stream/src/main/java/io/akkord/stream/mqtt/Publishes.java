@@ -4,7 +4,6 @@ import com.hivemq.client.internal.mqtt.message.publish.MqttStatefulPublish;
 import com.hivemq.client.mqtt.datatypes.MqttQos;
 import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5Publish;
 import io.akkord.stream.connect.SourceRecord;
-import io.akkord.stream.internal.StreamLog;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -30,7 +29,7 @@ final class Publishes {
     }
 
     private static Message.Packet packetOf(Mqtt5Publish publish) throws IllegalAccessException {
-        if (TO_PACKET.isEmpty() || publish.getQos() == MqttQos.AT_MOST_ONCE) {
+        if (publish.getQos() == MqttQos.AT_MOST_ONCE) {
             return Message.Packet.UNKNOWN;
         }
         Object found = publish;
@@ -48,9 +47,7 @@ final class Publishes {
                     field("handler.publish.incoming.MqttIncomingPublishConfirmable", "publishWithFlows"),
                     field("handler.publish.incoming.MqttStatefulPublishWithFlows", "publish"));
         } catch (ReflectiveOperationException | RuntimeException e) {
-            StreamLog.warn("Streams cannot detect the messages that Mosquitto drops, because this version of"
-                    + " hivemq-mqtt-client hides the packet ids: " + e);
-            return List.of();
+            throw new LinkageError("the packet ids, which reveal dropped messages, cannot be read: " + e, e);
         }
     }
 

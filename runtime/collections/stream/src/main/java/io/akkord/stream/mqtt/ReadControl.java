@@ -49,7 +49,7 @@ final class ReadControl {
     }
 
     /** The library's API does not offer it. */
-    private Optional<Channel> channel() {
+    Optional<Channel> channel() {
         return client.getConfig().getConnectionConfig().map(open -> ((MqttClientConnectionConfig) open).getChannel());
     }
 }

@@ -20,8 +20,16 @@ final class Reception implements AutoCloseable {
     /** A single takeover proves nothing, because another worker may be killed between its connection and its announcement. */
     private static final int MOST_TAKEOVERS = 3;
 
+    /** After this many connections in a row have ended without a message, the source counts as unavailable. */
+    private static final int MAX_FAILURES = 3;
+
+    /** An outage is not thrown within the pool, which would close the connection that may end it. */
+    private record Outcome(LogSurvey.Tail tail, Optional<String> outage) {}
+
     private @Nullable Recorder recorder;
     private int takeovers;
+    private int failures;
+    private String lastFailure = "";
 
     /** Makes sure that some worker receives the messages, and returns how far it has come. */
     static LogSurvey.Tail poll(MqttTopics source, LogSurvey stored) throws IOException {
@@ -31,8 +39,14 @@ final class Reception implements AutoCloseable {
                     "mqtt:" + source.broker() + " is not allowed; add that to akkord.files.allow on the workers");
         }
         try {
-            return Clients.<Reception, LogSurvey.Tail, InterruptedException>use(
-                    new Purpose(source.log()), Reception::new, reception -> reception.tail(source, stored));
+            Outcome outcome = Clients.<Reception, Outcome, InterruptedException>use(
+                    new Purpose(source.log()),
+                    Reception::new,
+                    reception -> new Outcome(reception.tail(source, stored), reception.outage()));
+            if (outcome.outage().isPresent()) {
+                throw new IOException(outcome.outage().get());
+            }
+            return outcome.tail();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + source.label());
@@ -46,6 +60,7 @@ final class Reception implements AutoCloseable {
             close();
             if (own != null) {
                 countTakeover(source, own);
+                countFailure(own);
             }
             // Only the connected worker can tell that the broker has nothing more.
             Optional<Owner> other = Owner.read(stored.log()).filter(owner -> !isFinal && owner.serves(source));
@@ -56,6 +71,18 @@ final class Reception implements AutoCloseable {
             recorder = own;
         }
         return own.poll(isFinal);
+    }
+
+    private Optional<String> outage() {
+        return failures >= MAX_FAILURES && recorder != null && !recorder.hasWorked()
+                ? Optional.of("Every connection ends before a message is stored. " + lastFailure)
+                : Optional.empty();
+    }
+
+    private void countFailure(Recorder ended) throws IOException {
+        Optional<Exception> failure = ended.fruitlessEnd();
+        failures = failure.isPresent() ? failures + 1 : 0;
+        lastFailure = failure.map(Exception::getMessage).orElse("");
     }
 
     private void countTakeover(MqttTopics source, Recorder ended) throws IOException {

@@ -5,6 +5,7 @@ import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ final class Recorder implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final Duration LONGEST_CLOSE = Duration.ofSeconds(10);
 
+    /** A connection without messages counts as working once it has outlived the time limits of the keep-alive. */
+    private static final Duration PROBATION = Duration.ofMinutes(1);
+
     private final String token = UUID.randomUUID().toString();
     private final MqttTopics source;
     private final MessageLog log;
@@ -26,8 +30,10 @@ final class Recorder implements AutoCloseable {
     private final LogWriter writer;
     private final String logId;
     private final Thread thread = new Thread(this::run, "akkord-mqtt-log");
+    private final long startNanos = System.nanoTime();
     private volatile long end;
-    private volatile long askedNanos = System.nanoTime();
+    private volatile long askedNanos = startNanos;
+    private volatile boolean hasLasted;
     private boolean isEnding;
     private long finalNanos;
     private @Nullable Owner announced;
@@ -71,8 +77,20 @@ final class Recorder implements AutoCloseable {
 
     /** Whether a client has taken the session without announcing itself in the log, as a worker of this stream would. */
     boolean isTakenOverByStranger() throws IOException {
-        return connection.isTakenOver()
-                && Owner.read(log).filter(owner -> owner.token().equals(token)).isPresent();
+        return connection.isTakenOver() && isLastOwner();
+    }
+
+    private boolean isLastOwner() throws IOException {
+        return Owner.read(log).filter(owner -> owner.token().equals(token)).isPresent();
+    }
+
+    boolean hasWorked() {
+        return hasLasted || arrivals.hasStored();
+    }
+
+    /** Returns why it has ended without having worked, unless another worker has replaced it. */
+    Optional<Exception> fruitlessEnd() throws IOException {
+        return hasWorked() || !isLastOwner() ? Optional.empty() : Optional.ofNullable(connection.failure());
     }
 
     /** Makes what has arrived durable, unless that takes long, and keeps the connection open. */
@@ -87,6 +105,9 @@ final class Recorder implements AutoCloseable {
         if (connection.failure() instanceof StreamException refusal) {
             throw refusal;
         }
+        if (arrivals.isUnanswered()) {
+            connection.fail(new IOException("The broker does not answer the subscription of " + source.label()));
+        }
         // The order matters: the end must include all that was stored when the backlog was judged.
         boolean isBehind = !isComplete || !arrivals.hasCaughtUp();
         return new LogSurvey.Tail(logId, end, isBehind);
@@ -98,17 +119,19 @@ final class Recorder implements AutoCloseable {
             while (isOwner && !arrivals.isClosed() && isAskedFor()) {
                 announce();
                 isOwner = store(arrivals.take());
+                hasLasted = System.nanoTime() - startNanos >= PROBATION.toNanos();
             }
             arrivals.close();
             if (isOwner) {
                 store(arrivals.take());
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
-            StreamLog.warn("A stream cannot write to " + log.label() + ", and leaves the messages at the broker: " + e);
+            connection.fail(new IOException(
+                    "A worker cannot write to " + log.label() + ", and leaves the messages at the broker: " + e));
         } finally {
             arrivals.close();
             if (connection.failure() instanceof IOException lost) {
-                StreamLog.warn("A worker has lost its connection. " + lost.getMessage());
+                StreamLog.warn(String.valueOf(lost.getMessage()));
             }
             connection.close();
             leave();
@@ -121,13 +144,13 @@ final class Recorder implements AutoCloseable {
 
     /** Returns false if another worker has taken the log over. */
     private boolean store(List<Message> messages) throws IOException {
-        boolean isMosquitto = connection.isMosquitto();
+        BrokerKind told = connection.broker();
         List<String> filters = connection.filters();
         LogSegment.Session known = writer.session();
-        if (messages.isEmpty() && isMosquitto == known.isMosquitto() && filters.equals(known.filters())) {
+        if (messages.isEmpty() && told.orElse(known.broker()) == known.broker() && filters.equals(known.filters())) {
             return true;
         }
-        if (!writer.append(messages, filters, isMosquitto)) {
+        if (!writer.append(messages, filters, told)) {
             return false;
         }
         end = writer.end();

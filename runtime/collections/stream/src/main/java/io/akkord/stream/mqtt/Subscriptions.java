@@ -29,7 +29,7 @@ final class Subscriptions {
     private final Mqtt5AsyncClient client;
     private final List<CompletableFuture<?>> requests = new CopyOnWriteArrayList<>();
     private volatile List<String> filters = List.of();
-    private volatile boolean saysMosquitto;
+    private volatile BrokerKind named = BrokerKind.UNKNOWN;
 
     Subscriptions(MqttTopics source, ClientSettings settings, Mqtt5AsyncClient client) {
         this.source = source;
@@ -40,10 +40,10 @@ final class Subscriptions {
     /** New filters are added before old ones are removed, so a message that matches both is not missed. */
     void update(LogSegment.Session recorded, Runnable done, Consumer<Exception> failed) {
         filters = recorded.filters();
-        if (recorded.isMosquitto()) {
-            saysMosquitto = true;
-        } else if (settings.isMosquitto().isEmpty() && !readsSystemTopics()) {
-            // A broker may refuse this, and then counts as another one.
+        if (recorded.broker() != BrokerKind.MOSQUITTO
+                && settings.broker() == BrokerKind.UNKNOWN
+                && !readsSystemTopics()) {
+            // A broker may refuse this or stay silent, which tells nothing about it.
             sent(client.subscribeWith()
                     .topicFilter(VERSION)
                     .qos(MqttQos.AT_MOST_ONCE)
@@ -100,7 +100,7 @@ final class Subscriptions {
         if (readsSystemTopics() || !publish.getTopic().toString().equals(VERSION)) {
             return false;
         }
-        saysMosquitto = new String(publish.getPayloadAsBytes(), StandardCharsets.UTF_8).startsWith("mosquitto");
+        named = BrokerKind.of(new String(publish.getPayloadAsBytes(), StandardCharsets.UTF_8).startsWith("mosquitto"));
         return true;
     }
 
@@ -108,8 +108,8 @@ final class Subscriptions {
         return source.filters().stream().anyMatch(filter -> filter.startsWith("$SYS"));
     }
 
-    boolean isMosquitto() {
-        return settings.isMosquitto().orElse(saysMosquitto);
+    BrokerKind broker() {
+        return settings.broker().orElse(named);
     }
 
     /** Returns all filters that the session may have now. */

@@ -1,5 +1,6 @@
 package io.akkord.stream.mqtt;
 
+import com.hivemq.client.mqtt.exceptions.MqttDecodeException;
 import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5ConnAckException;
 import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5DisconnectException;
 import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5SubAckException;
@@ -9,7 +10,9 @@ import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,9 +28,14 @@ final class Troubles {
             "NOT_AUTHORIZED",
             "BANNED",
             "BAD_AUTHENTICATION_METHOD",
+            "SERVER_MOVED",
             "TOPIC_FILTER_INVALID",
             "SHARED_SUBSCRIPTIONS_NOT_SUPPORTED",
             "WILDCARD_SUBSCRIPTIONS_NOT_SUPPORTED");
+
+    /** The JDK gives the alerts of TLS only as text. */
+    private static final Pattern TLS_REFUSAL = Pattern.compile(
+            "fatal alert: (\\w*certificate\\w*|unknown_ca|access_denied|handshake_failure|protocol_version)");
 
     private Troubles() {}
 
@@ -46,6 +54,17 @@ final class Troubles {
         if (causes.stream().anyMatch(CertificateException.class::isInstance)) {
             return refusal(source, "does not accept the broker's certificate: " + text);
         }
+        Optional<Throwable> undecodable =
+                causes.stream().filter(MqttDecodeException.class::isInstance).findFirst();
+        if (undecodable.isPresent()) {
+            return new StreamException(
+                    source.label() + " cannot read a packet, which the broker would send again on every"
+                            + " connection: " + undecodable.get().getMessage()
+                            + ". Remove that message or the session at the broker, and resume the stream");
+        }
+        if (TLS_REFUSAL.matcher(text).find()) {
+            return refusal(source, "was refused in the TLS handshake: " + text);
+        }
         if (codes.stream().anyMatch(PERMANENT::contains)) {
             return refusal(source, "was refused, and " + text);
         }
@@ -60,6 +79,13 @@ final class Troubles {
         return new StreamException(source.label() + " " + problem
                 + "; correct that in the program, in the broker or in the file passed to withSettings,"
                 + " and start the stream again");
+    }
+
+    static StreamException unsupportedLibrary(MqttTopics source, Throwable cause) {
+        return new StreamException(
+                source.label() + " cannot use this version of hivemq-mqtt-client (" + cause
+                        + "); give the workers the version in io.akkord:akkord-bom, and start the stream again",
+                cause);
     }
 
     private static Stream<String> codes(Throwable cause) {

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What passes between the log and the stream. */
 class MqttLogTest extends MqttFixture {
@@ -69,9 +71,9 @@ class MqttLogTest extends MqttFixture {
         LogWriter stalled = LogWriter.claim(source, stored, false);
         LogWriter next = LogWriter.claim(source, stored, true);
 
-        assertThat(stalled.append(List.of(message(1, false)), source.filters(), true))
+        assertThat(stalled.append(List.of(message(1, false)), source.filters(), BrokerKind.MOSQUITTO))
                 .isFalse();
-        assertThat(next.append(List.of(message(1, true)), source.filters(), true))
+        assertThat(next.append(List.of(message(1, true)), source.filters(), BrokerKind.MOSQUITTO))
                 .isTrue();
     }
 
@@ -81,11 +83,12 @@ class MqttLogTest extends MqttFixture {
         LogSurvey stored = new LogSurvey(new MessageLog(Storage.unguarded(), source.log()), stream);
         List<String> filters = source.filters();
         LogWriter.claim(source, stored, false)
-                .append(List.of(message(65_535, false), message(1, false)), filters, true);
-        LogWriter.claim(source, stored, true).append(List.of(message(65_535, true), message(1, true)), filters, true);
+                .append(List.of(message(65_535, false), message(1, false)), filters, BrokerKind.MOSQUITTO);
+        LogWriter.claim(source, stored, true)
+                .append(List.of(message(65_535, true), message(1, true)), filters, BrokerKind.MOSQUITTO);
         assertThat(stored.log().from(4).orElseThrow().loss()).isEmpty();
 
-        LogWriter.claim(source, stored, true).append(List.of(message(4, true)), filters, true);
+        LogWriter.claim(source, stored, true).append(List.of(message(4, true)), filters, BrokerKind.MOSQUITTO);
         assertThat(stored.log().newest().orElseThrow().loss()).contains("skipped 2 packet ids");
     }
 
@@ -93,11 +96,39 @@ class MqttLogTest extends MqttFixture {
     void aNewSessionThatItsFirstWorkerHasNotNotedShowsInThePacketIds() throws Exception {
         startBroker();
         LogSurvey stored = new LogSurvey(new MessageLog(Storage.unguarded(), source.log()), stream);
-        LogWriter.claim(source, stored, false).append(List.of(message(7, false)), source.filters(), true);
+        LogWriter.claim(source, stored, false)
+                .append(List.of(message(7, false)), source.filters(), BrokerKind.MOSQUITTO);
 
-        LogWriter.claim(source, stored, true).append(List.of(message(1, false)), source.filters(), true);
+        LogWriter.claim(source, stored, true)
+                .append(List.of(message(1, false)), source.filters(), BrokerKind.MOSQUITTO);
 
         assertThat(stored.log().newest().orElseThrow().loss()).contains("messages are lost");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1 2 3 | 4 5, false",
+        "1 2 3 | 1 2 9, false",
+        "51 52 53 51 52 60, false",
+        "1 2 3 | 4 9, true",
+        "1 2 3 | 9, true",
+        "7 8 | 9 10 2, true",
+        "40000 | 900, true"
+    })
+    void aGapOfABrokerWithoutANameIsALossUnlessItHasGoneBackToItsFirstId(String connections, boolean isLoss)
+            throws Exception {
+        startBroker();
+        LogSurvey stored = new LogSurvey(new MessageLog(Storage.unguarded(), source.log()), stream);
+        for (String ids : connections.split(" \\| ")) {
+            LogWriter writer =
+                    LogWriter.claim(source, stored, stored.log().newest().isPresent());
+            for (String id : ids.split(" ")) {
+                writer.append(List.of(message(Integer.parseInt(id), false)), source.filters(), BrokerKind.UNKNOWN);
+            }
+        }
+
+        assertThat(stored.log().newest().orElseThrow().loss().contains("mosquitto=false"))
+                .isEqualTo(isLoss);
     }
 
     private static Message message(int id, boolean isRepeated) {
@@ -111,7 +142,7 @@ class MqttLogTest extends MqttFixture {
     void onlyProcessedAndExpiredSegmentsAreDeletedWithTheirDirectories() throws Exception {
         startBroker();
         MessageLog log = new MessageLog(Storage.unguarded(), source.log());
-        LogSegment.Session session = new LogSegment.Session("id", "reader", List.of(), false, 0);
+        LogSegment.Session session = new LogSegment.Session("id", "reader", List.of(), BrokerKind.UNKNOWN, 0);
         for (long first : List.of(5L, 10_001L, 20_000_000L, 20_010_000L)) {
             log.append(new LogSegment(first, session, "", List.of()));
         }

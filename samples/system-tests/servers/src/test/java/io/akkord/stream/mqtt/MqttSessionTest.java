@@ -3,12 +3,14 @@ package io.akkord.stream.mqtt;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.hivemq.client.mqtt.datatypes.MqttQos;
 import io.akkord.samples.sensors.Uplink;
 import io.akkord.stream.connect.SourceRecord;
 import io.akkord.stream.value.StreamException;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,13 +19,18 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What passes between the broker and the log. */
 class MqttSessionTest extends MqttFixture {
+
+    private static final byte[] SESSION_PRESENT = {0x20, 3, 1, 0, 0};
 
     @Test
     void aRecordHasItsTopicAndPropertiesAndARetainedMessageComesOnlyWhenItIsPublished() throws Exception {
@@ -136,9 +143,8 @@ class MqttSessionTest extends MqttFixture {
     }
 
     private static void acceptSession(InputStream in, Socket client) throws IOException {
-        byte[] sessionPresent = {0x20, 3, 1, 0, 0};
         in.skipNBytes(in.readNBytes(2)[1]);
-        client.getOutputStream().write(sessionPresent);
+        client.getOutputStream().write(SESSION_PRESENT);
     }
 
     private Worker workerOf(ServerSocket server) {
@@ -212,6 +218,98 @@ class MqttSessionTest extends MqttFixture {
         stream.acceptsLosses = false;
         publish("last");
         assertThat(worker.readUpTo("last")).endsWith("4", "next", "last");
+    }
+
+    @Test
+    void messagesThatMosquittoDropsAreReportedAlthoughAnAclHidesItsName() throws Exception {
+        Path acl = Files.writeString(directory.resolve("acl"), "topic readwrite a/#\n");
+        startBroker("max_queued_messages 5", "acl_file " + acl);
+        new Worker().batch().close();
+        publish("a/1", numbers(12));
+        Worker worker = new Worker();
+        worker.readUpTo("4");
+        publish("next");
+
+        assertThatThrownBy(() -> worker.readUpTo("next"))
+                .isInstanceOf(StreamException.class)
+                .hasMessageContainingAll("skipped 7 packet ids", "mosquitto=false");
+    }
+
+    @Test
+    void aMessageArrivesWithItsUserPropertiesWhateverADeviceHasPutIntoTheOthers() throws Exception {
+        byte[] userProperty = {0x26, 0, 1, 'k', 0, 1, 'v'};
+        byte[] backlog = join(
+                publishPacket(1, "a", "wildcard", join(new byte[] {0x0b, 1, 8, 0, 3, 'r', '/', '+'}, userProperty)),
+                publishPacket(2, "a", "empty", new byte[] {8, 0, 0, 2, 0, 0, 0, 9, 9, 0, 1, 0}),
+                publishPacket(3, "a", "format", new byte[] {1, 7, 3, 0, 1, (byte) 0xff}),
+                publishPacket(4, "a", "plain", userProperty));
+        try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"))) {
+            new Thread(() -> serve(server, backlog, () -> true)).start();
+
+            assertThat(workerOf(server).readUpTo("plain")).containsExactly("wildcard", "empty", "format", "plain");
+        }
+        assertThat(stream.records).map(record -> record.headers().size()).containsExactly(1, 0, 0, 1);
+    }
+
+    @Test
+    void aMessageThatTheClientCannotReadFailsTheStreamWithTheCause() throws Exception {
+        byte[] backlog = join(publishPacket(1, "a/+", "bad", new byte[0]), publishPacket(2, "a", "next", new byte[0]));
+        try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"))) {
+            new Thread(() -> serve(server, backlog, () -> true)).start();
+            Worker worker = workerOf(server);
+
+            assertThatThrownBy(() -> worker.readUpTo("next"))
+                    .isInstanceOf(StreamException.class)
+                    .hasMessageContainingAll("cannot read a packet", "malformed topic");
+        }
+    }
+
+    @Test
+    void connectionsThatKeepEndingWithoutAMessageAreAnOutageUntilOneArrives() throws Exception {
+        AtomicBoolean isMended = new AtomicBoolean();
+        try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"))) {
+            new Thread(() -> serve(server, publishPacket(1, "a", "at last", new byte[0]), isMended::get)).start();
+            Worker worker = workerOf(server);
+            assertThatThrownBy(() -> worker.readUpTo("at last")).hasMessageContaining("Every connection ends");
+            assertThatThrownBy(worker::batch).isInstanceOf(IOException.class);
+
+            isMended.set(true);
+            while (stream.texts().isEmpty()) {
+                catchThrowableOfType(IOException.class, worker::batch);
+            }
+        }
+        assertThat(stream.texts()).containsExactly("at last");
+    }
+
+    /** Sends the backlog in one write with each acceptance, or else drops the connection once the client subscribes. */
+    private static void serve(ServerSocket server, byte[] backlog, BooleanSupplier isWorking) {
+        while (!server.isClosed()) {
+            try (Socket client = server.accept()) {
+                InputStream in = client.getInputStream();
+                in.skipNBytes(in.readNBytes(2)[1]);
+                boolean works = isWorking.getAsBoolean();
+                client.getOutputStream().write(works ? join(SESSION_PRESENT, backlog) : SESSION_PRESENT);
+                in.readNBytes(works ? Integer.MAX_VALUE : 1);
+            } catch (IOException closed) {
+                // The client has reset the connection, or the test is over.
+            }
+        }
+    }
+
+    private static byte[] publishPacket(int id, String topic, String text, byte[] properties) {
+        byte[] body = join(
+                new byte[] {0, (byte) topic.length()},
+                topic.getBytes(UTF_8),
+                new byte[] {0, (byte) id, (byte) properties.length},
+                properties,
+                text.getBytes(UTF_8));
+        return join(new byte[] {0x32, (byte) body.length}, body);
+    }
+
+    private static byte[] join(byte[]... parts) {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        List.of(parts).forEach(all::writeBytes);
+        return all.toByteArray();
     }
 
     @Test
