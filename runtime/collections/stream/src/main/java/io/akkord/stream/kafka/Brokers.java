@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
@@ -42,6 +43,8 @@ public record Brokers(String servers, Optional<String> settingsFile) {
     /** Of one call; the task is tried again after it. */
     static final Duration PATIENCE = Duration.ofSeconds(20);
 
+    private static final long DEFAULT_LINGER_MILLIS = 5;
+
     /** Creates a client. The user's settings override the defaults, but not the fixed ones, on which exactly-once rests. */
     <C> C client(Map<String, String> defaults, Map<String, String> fixed, Function<Properties, C> constructor)
             throws IOException {
@@ -52,11 +55,9 @@ public record Brokers(String servers, Optional<String> settingsFile) {
         }
         Properties all = new Properties();
         all.put("enable.metrics.push", "false");
-        all.put("default.api.timeout.ms", Long.toString(PATIENCE.toMillis()));
-        all.put("request.timeout.ms", Long.toString(PATIENCE.toMillis()));
-        all.put("max.block.ms", Long.toString(PATIENCE.toMillis()));
         all.putAll(defaults);
         all.putAll(SettingsFile.read(settingsFile));
+        addTimeouts(all);
         all.remove("group.id");
         all.put("bootstrap.servers", servers);
         all.putAll(fixed);
@@ -65,6 +66,30 @@ public record Brokers(String servers, Optional<String> settingsFile) {
         } catch (KafkaException e) {
             // A constructor contacts no broker, but it may log in at an identity provider.
             throw causes(e).anyMatch(Brokers::isNetworkFailure) ? e : refusal(label(), e);
+        }
+    }
+
+    /** Kafka refuses a limit for a whole call that is below the one for a request, so each default gives way to the user's values. */
+    private static void addTimeouts(Properties settings) {
+        long request = LongStream.of(
+                        PATIENCE.toMillis(),
+                        number(settings.getProperty("default.api.timeout.ms"), Long.MAX_VALUE),
+                        number(settings.getProperty("delivery.timeout.ms"), Long.MAX_VALUE)
+                                - number(settings.getProperty("linger.ms"), DEFAULT_LINGER_MILLIS))
+                .min()
+                .orElseThrow();
+        settings.putIfAbsent("request.timeout.ms", Long.toString(Math.max(0, request)));
+        long call = Math.max(PATIENCE.toMillis(), number(settings.getProperty("request.timeout.ms"), 0));
+        settings.putIfAbsent("default.api.timeout.ms", Long.toString(call));
+        settings.putIfAbsent("max.block.ms", Long.toString(call));
+    }
+
+    /** Kafka's clients themselves refuse a setting that is not a number. */
+    static long number(@Nullable String text, long otherwise) {
+        try {
+            return text == null ? otherwise : Long.parseLong(text.strip());
+        } catch (NumberFormatException e) {
+            return otherwise;
         }
     }
 

@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
@@ -53,13 +55,18 @@ record ConsumerGroup(TopicAdmin admin, String name) {
      * @throws StreamException if that is not certain
      */
     Map<Integer, Long> starts(List<Integer> partitions, Source.Survey survey) throws IOException {
-        if (hasMembers()) {
+        Optional<Boolean> hasMembers = hasMembers();
+        if (hasMembers.orElse(false)) {
             throw refusal("has active members, which would process the same records; stop them");
         }
         Map<Integer, OffsetAndMetadata> committed = offsets(partitions, true)
                 .orElseThrow(() -> new IOException("the consumer group " + name + " has an open transaction"));
         if (committed.isEmpty()) {
             throw refusal("has no offsets for the topic " + admin.topic() + "; they may have expired. Check its name");
+        }
+        if (hasMembers.isEmpty()) {
+            throw new IOException(admin.brokers().label() + " has offsets of the group " + name
+                    + ", but does not tell whether it has active members");
         }
         TopicAdmin.Offsets earliest = admin.earliest(partitions);
         TopicAdmin.Offsets ends = admin.ends(partitions);
@@ -114,15 +121,24 @@ record ConsumerGroup(TopicAdmin admin, String name) {
         return Optional.of(offsets).filter(any -> !mustBeStable || found.size() == asked.size());
     }
 
-    private boolean hasMembers() throws IOException {
+    /** It is empty if the brokers do not tell, as for a group that does not exist. */
+    private Optional<Boolean> hasMembers() throws IOException {
         try {
-            return TopicAdmin.await(
-                            admin.admin().describeConsumerGroups(List.of(name)).all())
-                    .values()
-                    .stream()
-                    .anyMatch(group -> !group.members().isEmpty());
-        } catch (GroupIdNotFoundException e) {
-            return false;
+            return Optional.of(
+                    TopicAdmin.await(admin.admin()
+                                    .describeConsumerGroups(List.of(name))
+                                    .all())
+                            .values()
+                            .stream()
+                            .anyMatch(group -> !group.members().isEmpty()));
+        } catch (GroupIdNotFoundException absentOrOfAnotherType) {
+            // Only the listing covers every type of group, such as that of Kafka Streams.
+            return TopicAdmin.await(admin.admin().listGroups().all()).stream()
+                    .filter(group -> group.groupId().equals(name))
+                    .findAny()
+                    .flatMap(GroupListing::groupState)
+                    .filter(state -> state != GroupState.UNKNOWN)
+                    .map(state -> state != GroupState.EMPTY && state != GroupState.DEAD);
         }
     }
 

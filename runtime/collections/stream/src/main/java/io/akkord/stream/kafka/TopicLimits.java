@@ -1,5 +1,7 @@
 package io.akkord.stream.kafka;
 
+import static io.akkord.stream.kafka.Brokers.number;
+
 import io.akkord.stream.client.SettingsFile;
 import java.io.IOException;
 import java.time.Duration;
@@ -7,7 +9,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.function.Consumer;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the producer and the topic are certain to refuse, and what the topic would soon delete. A limit that the brokers do not
@@ -85,14 +86,5 @@ record TopicLimits(Properties producer, Map<String, String> topic) {
 
     private String policy() {
         return topic.getOrDefault("cleanup.policy", "delete");
-    }
-
-    /** The producer itself refuses a setting that is not a number. */
-    private static long number(@Nullable String text, long otherwise) {
-        try {
-            return text == null ? otherwise : Long.parseLong(text.strip());
-        } catch (NumberFormatException e) {
-            return otherwise;
-        }
     }
 }

@@ -95,7 +95,8 @@ public record TopicSource(
     /**
      * Returns a copy that reports its offsets to a consumer group, so that Kafka's tools can show the stream's lag. The
      * stream reports about every 10 seconds while its sinks keep up. It never joins the group, and it continues from the
-     * offsets in its journal. A report that fails, for example because the group has active members, is only logged.
+     * offsets in its journal. A report that fails, for example because the group has active members, shows in the
+     * status and does not stop the stream.
      *
      * @param group the name of a group that no other application uses for this topic
      * @throws IllegalArgumentException if the name is blank

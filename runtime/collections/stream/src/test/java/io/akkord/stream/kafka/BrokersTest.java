@@ -1,24 +1,33 @@
 package io.akkord.stream.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.akkord.storage.testkit.Warnings;
+import io.akkord.stream.client.SettingsFile;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.StatefulSink;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Properties;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +80,30 @@ class BrokersTest {
             {JAAS + "required username=ada password=x", "not terminated by semi-colon"},
             {"request.timeout.ms=soon", "request.timeout.ms"}
         };
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "request.timeout.ms=30000",
+                "request.timeout.ms=180000",
+                "default.api.timeout.ms=5000",
+                "delivery.timeout.ms=10000",
+                "delivery.timeout.ms=20000\nlinger.ms=100"
+            })
+    void theDefaultTimeLimitsGiveWayToThoseOfTheSettingsFile(String settings) throws IOException {
+        Path file = Files.writeString(directory.resolve("kafka.properties"), settings);
+        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"))) {
+            Brokers brokers = new Brokers("127.0.0.1:" + silent.getLocalPort(), Optional.of(file.toString()));
+
+            Properties merged = brokers.client(Map.of(), Map.of("enable.idempotence", "true"), all -> all);
+
+            assertThatNoException().isThrownBy(() -> {
+                Admin.create(merged).close(Duration.ZERO);
+                new KafkaProducer<>(merged, new ByteArraySerializer(), new ByteArraySerializer()).close(Duration.ZERO);
+            });
+            assertThat(merged).containsAllEntriesOf(SettingsFile.read(brokers.settingsFile()));
+        }
     }
 
     @Test

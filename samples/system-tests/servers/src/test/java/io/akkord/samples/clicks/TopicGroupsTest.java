@@ -9,19 +9,28 @@ import io.akkord.stream.Streams;
 import io.akkord.stream.kafka.Topic;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.streams.CloseOptions;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.kstream.Consumed;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Each group has the name of its topic. */
 @Timeout(300)
@@ -112,6 +121,34 @@ public class TopicGroupsTest {
         assertRefused(topic, "behind-0 from offset 0 to 1");
         assertThat(accepting.values()).containsExactly("2");
         assertThat(accepting.losses).hasSize(1);
+    }
+
+    @Test
+    void aGroupOfKafkaStreamsIsContinuedOnlyOnceItsApplicationHasStopped(@TempDir Path state) throws Exception {
+        Topic topic = create("billing");
+        CountDownLatch billed = new CountDownLatch(6);
+        StreamsBuilder application = new StreamsBuilder();
+        application.stream("billing", Consumed.with(Serdes.String(), Serdes.String()))
+                .foreach((key, value) -> billed.countDown());
+        StreamsConfig settings = new StreamsConfig(Map.of(
+                "bootstrap.servers",
+                kafka.servers(),
+                "application.id",
+                "billing",
+                "group.protocol",
+                "streams",
+                "state.dir",
+                state.toString()));
+        try (KafkaStreams old = new KafkaStreams(application.build(), settings)) {
+            old.start();
+            billed.await();
+
+            assertRefused(topic, "has active members");
+            old.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
+        }
+        kafka.send("billing", 0, "", "new");
+        kafka.flush();
+        assertThat(new TopicReader(topic.startingAtGroup("billing")).values()).containsExactly("new");
     }
 
     @Test
