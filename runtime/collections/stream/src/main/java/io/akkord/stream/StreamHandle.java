@@ -36,8 +36,6 @@ import java.util.Optional;
 public final class StreamHandle {
 
     /** Starts the message of a round that waits for the millisecond before the next one. */
-    private static final String TIMER_OF_ROUND = "task timer#";
-
     private final SeriesCalls calls;
 
     StreamHandle(Session session, String name) {
@@ -67,8 +65,7 @@ public final class StreamHandle {
         StreamStatus.State state =
                 StreamStatus.State.valueOf(figures.stateWith(last).name());
         Optional<String> message = switch (state) {
-            case RUNNING ->
-                last.message().filter(text -> !text.startsWith(TIMER_OF_ROUND)).or(details::message);
+            case RUNNING -> details.message(last);
             case PAUSED ->
                 PauseFence.isOpen(last)
                         ? Optional.of("the stream is paused")

@@ -1,5 +1,6 @@
 package io.akkord.execution.fetch;
 
+import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.execution.checkpoint.StoreAwayException;
@@ -64,16 +65,26 @@ public final class StoreWaits {
             Thread.currentThread().interrupt();
             throw new CancellationException("interrupted while waiting for the checkpoint store");
         } finally {
-            synchronized (this) {
-                waits.remove(call);
-            }
+            forget(call);
         }
+    }
+
+    /** Shows the wait of a caller that repeats its access by itself, until it runs the returned action. */
+    public Runnable report(String graph, StoreAwayException away) {
+        Object call = new Object();
+        note(call, graph, away);
+        return () -> forget(call);
+    }
+
+    private synchronized void forget(Object call) {
+        waits.remove(call);
     }
 
     /** Keeps the first reason, because later ones differ in details such as the name of a temporary file. */
     private synchronized void note(Object call, String graph, StoreAwayException away) {
         Thread thread = Thread.currentThread();
-        String reason = UnicodeText.abbreviate(String.valueOf(away.getMessage()), MOST_REASON_CHARS, "…");
+        String reason = UnicodeText.abbreviate(
+                Redaction.credentials(String.valueOf(away.getMessage())), MOST_REASON_CHARS, "…");
         if (!thread.isInterrupted() && waits.putIfAbsent(call, new Wait(graph, reason)) == null) {
             LOG.warn("a task waits because {}", reason);
         }

@@ -53,11 +53,20 @@ final class FileServerWaits extends OutageWaits {
         }
     }
 
+    @Override
+    protected Runnable report(Location about, Unavailable outage) {
+        return worker.storeWaits().report(carrier.row().graphId(), away(about, outage));
+    }
+
+    private static StoreAwayException away(Location about, Unavailable e) {
+        return new StoreAwayException(StallReason.FILE_SERVER + about + " cannot be reached: " + e.getMessage(), e);
+    }
+
     private static <T> T once(Location about, Retries.Call<T> call) {
         try {
             return call.call();
         } catch (Unavailable e) {
-            throw new StoreAwayException(StallReason.FILE_SERVER + about + " cannot be reached: " + e.getMessage(), e);
+            throw away(about, e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

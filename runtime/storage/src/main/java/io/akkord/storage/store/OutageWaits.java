@@ -26,6 +26,11 @@ public abstract class OutageWaits {
      */
     protected abstract boolean waitsFor(boolean hasAnswered);
 
+    /** Reports an outage that the caller waits out by itself, until it runs the returned action. */
+    protected Runnable report(Location about, Unavailable outage) {
+        return () -> {};
+    }
+
     /** Repeats a call until it ends with anything but {@link Unavailable}, or until the thread is interrupted. */
     protected abstract <T> T repeat(Location about, Retries.Call<T> call) throws IOException;
 }

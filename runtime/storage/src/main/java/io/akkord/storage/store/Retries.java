@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -69,6 +71,16 @@ public record Retries(
     }
 
     public <T> T get(Location about, Call<T> call) throws IOException {
+        List<Runnable> report = new ArrayList<>();
+        try {
+            return get(about, call, report);
+        } finally {
+            report.forEach(Runnable::run);
+        }
+    }
+
+    /** @param report gets the action that ends the report of the outage, once there is one */
+    private <T> T get(Location about, Call<T> call, List<Runnable> report) throws IOException {
         long firstFailure = 0;
         Duration paused = Duration.ZERO;
         for (int tries = 1; ; tries++) {
@@ -87,6 +99,10 @@ public record Retries(
                             null,
                             e.getMessage() + "; gave up after " + tries + " attempts in " + patience.toSeconds()
                                     + " s, which " + PATIENCE + " sets");
+                }
+                OutageWaits task = OutageWaits.ofThisThread();
+                if (task != null && nanos >= QUIET.toNanos() && report.isEmpty()) {
+                    report.add(task.report(about, e));
                 }
                 paused = paused.plus(pause(about, tries));
             }

@@ -113,7 +113,7 @@ public final class StreamCommand implements Runnable {
                     status.asOf(),
                     state);
             StreamDetails details = new StreamDetails(
-                    status.stateBytes(), status.losses(), "", status.held().orElse(0L), status.heldBy(), "");
+                    status.stateBytes(), status.losses(), "", status.held().orElse(0L), status.heldBy(), "", "");
             StreamListEntry entry = new StreamListEntry(name, state, figures, details, status.message());
             terminal.data(cluster.json() ? entry.json() : StreamListEntry.text(List.of(entry)));
             return state == StreamFigures.State.FAILED ? ExitCode.FAILED : ExitCode.OK;

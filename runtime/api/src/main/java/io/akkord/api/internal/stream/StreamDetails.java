@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a round says about its stream beyond {@link io.akkord.api.StreamFigures}. It is stored as a map, so that it can gain entries.
@@ -16,15 +17,24 @@ import java.util.Optional;
  * @param waitsFor the sources, sinks and lookup tables that are not available, or the empty string
  * @param held the number of records that wait for the watermark
  * @param heldBy the split that holds them back
+ * @param warning what keeps failing although the stream goes on, or the empty string
  * @param takeover changes whenever the stream is started, resumed or rewound, and is empty if that is not known
  */
 public record StreamDetails(
-        long stateBytes, long losses, String waitsFor, long held, Optional<String> heldBy, String takeover) {
+        long stateBytes,
+        long losses,
+        String waitsFor,
+        long held,
+        Optional<String> heldBy,
+        String warning,
+        String takeover) {
 
     /** The name of that output. */
     public static final String OUTPUT = "details";
 
-    public static final StreamDetails NONE = new StreamDetails(0, 0, "", 0, Optional.empty(), "");
+    public static final StreamDetails NONE = new StreamDetails(0, 0, "", 0, Optional.empty(), "", "");
+
+    private static final String TIMER_OF_ROUND = "task timer#";
 
     /** Those of the last completed round. */
     public static StreamDetails of(Session session, List<GraphStatus> rounds) {
@@ -53,6 +63,7 @@ public record StreamDetails(
                 String.valueOf(output.get("waitsFor")),
                 number(output, "held"),
                 Optional.ofNullable(output.get("heldBy")).map(String::valueOf).filter(split -> !split.isEmpty()),
+                Objects.toString(output.get("warning"), ""),
                 Objects.toString(output.get("takeover"), ""));
     }
 
@@ -72,11 +83,21 @@ public record StreamDetails(
                 held,
                 "heldBy",
                 heldBy.orElse(""),
+                "warning",
+                warning,
                 "takeover",
                 takeover);
     }
 
-    public Optional<String> message() {
-        return waitsFor.isEmpty() ? Optional.empty() : Optional.of("it waits for " + waitsFor);
+    /** Says what holds up a running stream: first what its newest round reports, and then what these details do. */
+    public Optional<String> message(GraphStatus newest) {
+        return Stream.of(
+                        newest.message()
+                                .filter(text -> !text.startsWith(TIMER_OF_ROUND))
+                                .orElse(""),
+                        waitsFor.isEmpty() ? "" : "it waits for " + waitsFor,
+                        warning)
+                .filter(part -> !part.isEmpty())
+                .reduce((first, second) -> first + "; " + second);
     }
 }

@@ -140,7 +140,7 @@ public interface Source {
     /**
      * Tells the source how far the stream has durably processed it, for example so that it can report offsets to a
      * monitoring system. The stream calls this method at the end of each round in which no sink is behind. An
-     * {@link IOException} is logged, and the next round tries again. The default implementation does nothing.
+     * {@link IOException} shows in the status, and the next round tries again. The default implementation does nothing.
      *
      * @param last the last range of each known split, by split name
      */

@@ -1,5 +1,7 @@
 package io.akkord.stream.internal;
 
+import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.UnicodeText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.stream.Stream;
 /** Tells a failure of the surroundings, which passes, from one that a record causes each time. */
 public final class Outages {
     private static final int MAX_CAUSES = 20;
+    private static final int MAX_DESCRIPTION_CHARS = 1_000;
 
     /** Classes are named, because not every worker has them. */
     private static final Set<String> PASSING = Set.of(
@@ -49,6 +52,11 @@ public final class Outages {
                 .limit(MAX_CAUSES)
                 .flatMap(cause -> Stream.<Class<?>>iterate(cause.getClass(), Objects::nonNull, Class::getSuperclass))
                 .anyMatch(type -> PASSING.contains(type.getName()));
+    }
+
+    /** The text of a failure for a stream's status, which the journal holds. */
+    public static String describe(Exception failure) {
+        return UnicodeText.truncate(Redaction.text(failure.toString()), MAX_DESCRIPTION_CHARS);
     }
 
     public static boolean isInterruption(Exception failure) {

@@ -7,6 +7,7 @@ import io.akkord.api.StreamFigures;
 import io.akkord.api.internal.Added;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.api.internal.stream.StreamDetails;
+import io.akkord.stream.internal.Outages;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.source.Offsets;
@@ -101,9 +102,9 @@ public record RoundFigures(long read, long millis) implements Operation2<Checkpo
             long bytes = checkpoint.versions().stream()
                     .mapToLong(StateVersion::bytes)
                     .sum();
-            if (!checkpoint.outbox().isAnyBehind()) {
-                job.ifPresent(own -> commit(checkpoint.layout().sources(own), offsets));
-            }
+            String warning = job.filter(any -> !checkpoint.outbox().isAnyBehind())
+                    .map(own -> commit(checkpoint.layout().sources(own), offsets))
+                    .orElse("");
             long held = checkpoint.state().values().stream()
                     .flatMap(List::stream)
                     .mapToLong(Partition::held)
@@ -116,20 +117,25 @@ public record RoundFigures(long read, long millis) implements Operation2<Checkpo
                             String.join("; ", waits),
                             held,
                             holder.map(Holder::split),
+                            warning,
                             takeover.map(round -> checkpoint.life().mark() + "/" + round)
                                     .orElse(""))
                     .toOutput();
         }
 
-        private static void commit(Map<Integer, SourceUse> sources, Offsets offsets) {
+        private static String commit(Map<Integer, SourceUse> sources, Offsets offsets) {
+            List<String> failures = new ArrayList<>();
             sources.forEach((id, use) -> {
                 try {
                     use.source().committed(offsets.source(id).lastRanges());
                 } catch (IOException | StreamException e) {
-                    StreamLog.warn("A stream could not report its offsets to "
-                            + use.source().name() + ": " + e);
+                    String failure =
+                            "could not report its offsets to " + use.source().name() + ": " + Outages.describe(e);
+                    StreamLog.warn("A stream " + failure);
+                    failures.add("it " + failure);
                 }
             });
+            return String.join("; ", failures);
         }
     }
 }

@@ -49,17 +49,16 @@ public record StreamListEntry(
             List<GraphStatus> rounds = oldestFirst.get();
             StreamFigures figures = StreamFigures.of(session, rounds);
             StreamDetails details = StreamDetails.of(session, rounds);
-            return rounds.stream()
-                    .reduce((older, newer) -> newer)
-                    .map(newest -> new StreamListEntry(
-                            name,
-                            figures.stateWith(newest),
-                            figures,
-                            details,
-                            newest.message().or(details::message)));
+            return rounds.stream().reduce((older, newer) -> newer).map(newest -> of(name, newest, figures, details));
         } catch (AkkordException deletedOrForbidden) {
             return Optional.empty();
         }
+    }
+
+    public static StreamListEntry of(String name, GraphStatus newest, StreamFigures figures, StreamDetails details) {
+        StreamFigures.State state = figures.stateWith(newest);
+        Optional<String> message = state == StreamFigures.State.RUNNING ? details.message(newest) : newest.message();
+        return new StreamListEntry(name, state, figures, details, message);
     }
 
     /** The figures of a stream that has stopped still have the rate of its last round. */

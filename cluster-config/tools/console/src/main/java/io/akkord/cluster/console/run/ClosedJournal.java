@@ -73,12 +73,7 @@ public final class ClosedJournal implements GraphSource {
                 .flatMap(round -> output(round, StreamFigures.OUTPUT))
                 .filter(StreamFigures.class::isInstance)
                 .map(StreamFigures.class::cast)
-                .map(figures -> new StreamListEntry(
-                        name,
-                        figures.stateWith(newest),
-                        figures,
-                        details,
-                        newest.message().or(details::message)));
+                .map(figures -> StreamListEntry.of(name, newest, figures, details));
     }
 
     private Optional<Object> output(GraphId graph, String name) {

@@ -1,7 +1,6 @@
 package io.akkord.stream.internal.outbox;
 
 import io.akkord.api.internal.Surroundings;
-import io.akkord.api.internal.UnicodeText;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.connect.StatefulSink;
@@ -58,7 +57,7 @@ final class EntryDelivery {
             String known = progress.position().outage();
             String reason = e instanceof SinkThread.UnansweredException
                     ? (known.isEmpty() ? String.valueOf(e.getMessage()) : known)
-                    : UnicodeText.truncate(e.toString(), 1_000);
+                    : Outages.describe(e);
             if (!reason.equals(known)) {
                 StreamLog.warn("Stream " + task.folder().stream() + " waits for " + Job.Output.describe(output.name())
                         + ": " + reason);

@@ -13,12 +13,15 @@ import java.util.function.Predicate;
  *
  * @param forgotten the latest event time in the splits that are no longer known
  * @param outage why the source cannot be asked, or the empty string
- * @param outageMillis when that began, which only release 0.3 reads
+ * @param outageMillis when that reason was noted
  */
 public record SourceState(
         Map<String, SplitState> splits, Watermark watermark, long forgotten, String outage, long outageMillis) {
 
     public static final SourceState NEW = new SourceState(Map.of(), Watermark.NONE, Watermark.NO_TIME, "", 0);
+
+    /** Noting another reason costs a batch, and some reasons differ at every try. */
+    private static final long MILLIS_BETWEEN_REASONS = 30_000;
 
     public boolean isAway() {
         return !outage.isEmpty();
@@ -52,6 +55,7 @@ public record SourceState(
                 || !plan.missing().isEmpty()
                 || !plan.losses().isEmpty()
                 || isAway() == plan.outage().isEmpty()
+                || (!outage.equals(plan.outage()) && now - outageMillis >= MILLIS_BETWEEN_REASONS)
                 || splits.values().stream().anyMatch(split -> split.isForgottenAt(now));
     }
 
@@ -86,6 +90,6 @@ public record SourceState(
                 .mapToLong(split -> split.last().past().latest())
                 .reduce(forgotten, Math::max);
         next.values().removeIf(isOld);
-        return new SourceState(next, watermark, latestForgotten, plan.outage(), isAway() ? outageMillis : now);
+        return new SourceState(next, watermark, latestForgotten, plan.outage(), now);
     }
 }

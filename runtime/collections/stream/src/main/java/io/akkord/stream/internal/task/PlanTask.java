@@ -6,6 +6,7 @@ import io.akkord.api.internal.RescheduleException;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.stream.client.Clients;
 import io.akkord.stream.connect.Source;
+import io.akkord.stream.internal.Outages;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.points.ConnectorPoints;
 import io.akkord.stream.internal.source.BatchPlan;
@@ -212,7 +213,7 @@ public record PlanTask(
                     || Thread.currentThread().isInterrupted()) {
                 throw failure;
             }
-            String text = source.name() + ": " + failure;
+            String text = source.name() + ": " + Outages.describe(failure);
             if (!known.isAway()) {
                 StreamLog.warn("A stream waits for " + text);
             }
