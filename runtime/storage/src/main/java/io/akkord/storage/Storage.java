@@ -9,6 +9,7 @@ import io.akkord.storage.store.Location;
 import io.akkord.storage.store.OutageWaits;
 import io.akkord.storage.store.Store;
 import io.akkord.storage.store.Variables;
+import io.akkord.storage.web.SignedUrls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -106,10 +107,11 @@ public final class Storage {
 
     /**
      * Returns the absolute form of a URL, path or pattern, which is independent of the working directory. Local
-     * locations are returned as plain paths. This method performs no I/O.
+     * locations are returned as plain paths. The query of a signed URL is replaced with a digest, so that the result can be
+     * stored; this process can still read it. This method performs no I/O.
      */
     public static String absolute(String url) {
-        return Location.of(url).url();
+        return SignedUrls.storable(Location.of(url));
     }
 
     /** Returns whether a string has the form of a URL rather than a plain path. */

@@ -15,6 +15,7 @@ import io.akkord.table.schema.TableException;
 import io.akkord.table.source.sql.DynamicPivot;
 import io.akkord.table.source.sql.FileReferences;
 import io.akkord.table.source.sql.MacroText;
+import io.akkord.table.source.sql.SignedLiterals;
 import io.akkord.table.source.sql.VirtualColumns;
 import io.akkord.table.value.TimeZoneBinding;
 import java.util.ArrayList;
@@ -134,7 +135,9 @@ record SqlResolver(Runner runner) {
         settings.addAll(runner.context()
                 .withMacros(new Relation.Select(sql, Map.of(), List.of()))
                 .bindings());
-        return runner.compute(runner.labels().parsing(text), FileReferences.in(sql, named.keySet(), virtual, settings));
+        SignedLiterals sent = SignedLiterals.of(sql);
+        return sent.restore(runner.compute(
+                runner.labels().parsing(text), FileReferences.in(sent.sql(), named.keySet(), virtual, settings)));
     }
 
     private static List<Binding> plus(List<Binding> bindings, Binding last) {

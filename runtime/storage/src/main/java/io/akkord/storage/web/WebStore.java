@@ -208,7 +208,7 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
     private Exchange get(Location file, String range) throws IOException {
         Location next = file;
         for (int redirects = 0; redirects <= MOST_REDIRECTS; redirects++) {
-            Exchange answer = new Exchange(file, "GET", guard.check(next).url(), timeout);
+            Exchange answer = new Exchange(file, "GET", SignedUrls.original(guard.check(next)), timeout);
             int status = (range.isEmpty() ? answer : answer.with("Range", range))
                     .send()
                     .status();

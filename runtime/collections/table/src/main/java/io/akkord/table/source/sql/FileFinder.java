@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.akkord.api.internal.os.LocalPath;
+import io.akkord.storage.Storage;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.schema.TableException;
@@ -190,6 +191,10 @@ final class FileFinder {
     }
 
     private String absolute(String pattern) {
+        if (Storage.isUrl(pattern) && pattern.contains("?")) {
+            // A bucket's URL with a signature is refused before it is taken for a pattern.
+            return Storage.absolute(pattern);
+        }
         return ABSOLUTE.matcher(LocalPath.withSlashes(pattern)).lookingAt() ? pattern : directory + "/" + pattern;
     }
 
