@@ -8,7 +8,9 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.Config;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.api.internal.os.OwnerOnly;
 import io.akkord.core.access.Action;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +28,8 @@ final class AuditTrail {
 
     /** Clients repeat questions, and send large things in parts. */
     private static final Duration SAID_ONCE_IN = Duration.ofSeconds(10);
+
+    private static final String SHARED = "akkord.storage.shared";
 
     /**
      * One request.
@@ -67,10 +71,17 @@ final class AuditTrail {
         return UnicodeText.escapeLoneSurrogates(line.toString());
     }
 
+    private static boolean isShared(Config config) {
+        return config.hasPath(SHARED) && config.getBoolean(SHARED);
+    }
+
     private static void append(ActorContext<?> context, Path file, String line) {
         try {
             if (!Files.exists(file)) {
                 Files.createDirectories(file.resolveSibling(""));
+                if (!isShared(context.getSystem().settings().config())) {
+                    OwnerOnly.write(file, "");
+                }
             }
             Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {

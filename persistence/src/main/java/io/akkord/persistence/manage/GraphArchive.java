@@ -53,12 +53,12 @@ public record GraphArchive(
     }
 
     /**
-     * Writes the file; it is there as a whole or not at all, and stays when the power fails.
+     * Writes the file; it is there as a whole or not at all, and stays when the power fails. Only this account may read it.
      *
      * @return the same graph, read from the file
      */
     public GraphArchive writeTo(Path file) throws IOException {
-        DurableFiles.write(file, channel -> ArchiveFile.write(channel, this));
+        DurableFiles.writePrivately(file, channel -> ArchiveFile.write(channel, this));
         return new ArchiveFile(file).archive(persistenceId, end, events.size(), results.size(), files.size());
     }
 

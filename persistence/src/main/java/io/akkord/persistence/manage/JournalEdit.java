@@ -2,6 +2,7 @@ package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.internal.os.OpenFiles;
+import io.akkord.api.internal.os.OwnerOnly;
 import io.akkord.execution.checkpoint.DurableFiles;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.HighWaterMark;
@@ -113,7 +114,7 @@ public final class JournalEdit implements HistoryEdit {
         requireFree(fresh);
         requireFree(old);
         try {
-            Files.createDirectory(fresh);
+            OwnerOnly.directoryLike(fresh, journal);
             Files.createFile(fresh.resolve(UNFINISHED));
             write(fresh);
             StoredResults.writeAll(results, fresh);

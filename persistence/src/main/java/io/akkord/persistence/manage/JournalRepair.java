@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.api.internal.os.OwnerOnly;
 import io.akkord.api.scratch.Fsync;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.HighWaterMark;
@@ -61,6 +62,7 @@ public final class JournalRepair {
             Map<String, ChainPosition> ends = new LinkedHashMap<>();
             ends.put(persistenceId, IntactPart.require(reader::forEach, persistenceId, schema, last));
             Map<String, Series<JournalEntry>> anew = last == 0 ? withoutEntry(reader, persistenceId, ends) : Map.of();
+            OwnerOnly.directoryLike(fresh, journal);
             LevelDbRewriter.rewrite(reader, fresh, kept(reader, persistenceId, last), anew);
             return exchange(held, fresh, ends);
         } catch (IOException e) {

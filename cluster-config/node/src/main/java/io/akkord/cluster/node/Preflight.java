@@ -1,5 +1,6 @@
 package io.akkord.cluster.node;
 
+import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.actors.node.NodeSettings.Storage;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.check.ClockSkewCheck;
@@ -7,6 +8,7 @@ import io.akkord.cluster.check.CoordinatorProbe;
 import io.akkord.cluster.check.Finding;
 import io.akkord.cluster.check.LocalEndpointCheck;
 import io.akkord.cluster.check.ProbeResult;
+import io.akkord.cluster.data.DataDirectories;
 import io.akkord.cluster.settings.FileNameEncoding;
 import io.akkord.cluster.settings.MisspeltAkkaKeys;
 import io.akkord.cluster.settings.NodePlan;
@@ -29,6 +31,8 @@ import io.akkord.persistence.store.StoredVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,12 +75,37 @@ final class Preflight {
             }
             if (stores) {
                 checkpoints.ifPresent(directory -> make("akkord.storage.checkpoints", directory));
+                keepPrivate(plan, storage);
             }
             return release;
         } catch (RuntimeException e) {
             release.run();
             throw e;
         }
+    }
+
+    private static void keepPrivate(NodePlan plan, Storage storage) {
+        DataDirectories directories = DataDirectories.of(plan.config());
+        List<Path> own = new ArrayList<>(List.of(plan.settings().code().kept()));
+        List<Path> places = plan.is(Role.WORKER) ? List.of(storage.spill(), storage.executing()) : List.of();
+        storage.checkpoints().directory().ifPresent(own::add);
+        if (plan.is(Role.COORDINATOR)) {
+            own.add(MeasurementFiles.beside(storage.journal()).directory());
+        }
+        if (plan.is(Role.COORDINATOR) && plan.database().isEmpty()) {
+            own.addAll(
+                    List.of(storage.journal(), HighWaterMark.directoryBeside(storage.journal()), storage.snapshots()));
+        }
+        own.forEach(directories::create);
+        places.forEach(directories::create);
+        directories.protectBase(plan.directory());
+        own.forEach(directories::protect);
+        places.stream().filter(place -> place.startsWith(plan.directory())).forEach(directories::protect);
+        plan.settings()
+                .access()
+                .audit()
+                .filter(any -> plan.is(Role.COORDINATOR))
+                .ifPresent(directories::protect);
     }
 
     /**
@@ -204,7 +233,7 @@ final class Preflight {
         if (!Files.isWritable(directory)) {
             throw new NodeStartException(
                     "the directory " + directory + " of " + key + " cannot be written by this user; set " + key
-                            + " to another directory",
+                            + " to another directory, or share it and set akkord.storage.shared = on on every node",
                     null);
         }
     }

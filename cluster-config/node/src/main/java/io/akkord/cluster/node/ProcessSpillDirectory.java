@@ -1,6 +1,7 @@
 package io.akkord.cluster.node;
 
 import io.akkord.actors.membership.WorkerIdentity;
+import io.akkord.api.internal.os.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,8 @@ final class ProcessSpillDirectory implements AutoCloseable {
             Files.createDirectories(root);
             deleteAbandoned(root);
             Path path = root.resolve(WorkerIdentity.ofThisProcess(SERIAL.getAndIncrement()));
-            return new ProcessSpillDirectory(Files.createDirectories(path));
+            OwnerOnly.directory(path);
+            return new ProcessSpillDirectory(path);
         } catch (IOException e) {
             throw new NodeStartException(
                     "the spill directory " + root + " cannot be used (" + e

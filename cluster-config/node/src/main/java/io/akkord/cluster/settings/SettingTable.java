@@ -97,6 +97,7 @@ public final class SettingTable {
     static final Text STORAGE_CODE = new Text("akkord.storage.code", "a path on a local disk");
     static final Text STORAGE_SPILL = new Text("akkord.storage.spill", "a path on a local disk");
     static final Text STORAGE_EXECUTING = new Text("akkord.storage.executing", "a path on a local disk");
+    static final Switch STORAGE_SHARED = new Switch("akkord.storage.shared");
 
     static final Choice JOURNAL_BACKEND = new Choice("akkord.journal.backend", JournalBackend.words());
     static final Duration FOR_EVER = Duration.ofDays(36_500);
@@ -213,6 +214,7 @@ public final class SettingTable {
             STORAGE_CODE,
             STORAGE_SPILL,
             STORAGE_EXECUTING,
+            STORAGE_SHARED,
             ADMISSION_SPACE,
             DISPATCH_SPACE,
             STORE_RATE,

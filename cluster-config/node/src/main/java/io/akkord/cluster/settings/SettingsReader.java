@@ -122,6 +122,11 @@ public final class SettingsReader {
                 .isEmpty();
     }
 
+    /** Whether other accounts may use the data directories. */
+    public static boolean sharesStorage(Config config) {
+        return new CheckedConfig(config).on(SettingTable.STORAGE_SHARED);
+    }
+
     /** Bytes; 0 if the node measures nothing. */
     public static long measurementLimit(Config config) {
         return new CheckedConfig(config).size(SettingTable.MEASUREMENT_LIMIT);

@@ -1,6 +1,7 @@
 package io.akkord.execution.checkpoint;
 
 import io.akkord.api.internal.os.OpenFiles;
+import io.akkord.api.internal.os.OwnerOnly;
 import io.akkord.api.scratch.Fsync;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -49,8 +50,12 @@ public final class DurableFiles {
 
     /** Writes a file in a folder that is there, and replaces what has the name. */
     public static void write(Path file, Content content) throws IOException {
-        Path absolute = file.toAbsolutePath();
-        write(absolute.resolveSibling(""), absolute.getFileName().toString(), content, () -> {}, Naming.REPLACE);
+        write(file.toAbsolutePath(), DurableFiles::create, content, () -> {}, Naming.REPLACE);
+    }
+
+    /** As {@link #write(Path, Content)}, of a file that no other account may read. */
+    public static void writePrivately(Path file, Content content) throws IOException {
+        write(file.toAbsolutePath(), OwnerOnly::channel, content, () -> {}, Naming.REPLACE);
     }
 
     /** As {@link #write(Path, Content)}, of an absolute path. */
@@ -60,7 +65,7 @@ public final class DurableFiles {
             draft.writeTo(out);
             out.flush();
         };
-        write(file.resolveSibling(""), file.getFileName().toString(), bytes, draft.beforeVisible(), naming);
+        write(file, DurableFiles::create, bytes, draft.beforeVisible(), naming);
     }
 
     /**
@@ -68,21 +73,28 @@ public final class DurableFiles {
      *
      * @param beforeNaming runs when the bytes are on the disk; if it throws, nothing has happened
      */
-    private static void write(Path folder, String name, Content content, Runnable beforeNaming, Naming naming)
+    private static void write(Path file, Creation creation, Content content, Runnable beforeNaming, Naming naming)
             throws IOException {
-        Path temporary = folder.resolve(name + "." + UUID.randomUUID() + ".tmp");
+        Path temporary = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".tmp");
         try {
-            try (FileChannel channel =
-                    FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            try (FileChannel channel = creation.open(temporary)) {
                 content.writeTo(channel);
                 channel.force(true);
             }
             beforeNaming.run();
-            naming.give(temporary, folder.resolve(name));
+            naming.give(temporary, file);
         } finally {
             OpenFiles.delete(temporary);
         }
-        Fsync.name(folder.resolve(name));
+        Fsync.name(file);
+    }
+
+    private interface Creation {
+        FileChannel open(Path file) throws IOException;
+    }
+
+    private static FileChannel create(Path file) throws IOException {
+        return FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     }
 
     /** Makes missing directories, each synced into the one above it. */

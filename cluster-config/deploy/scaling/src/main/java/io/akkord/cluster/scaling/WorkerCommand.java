@@ -7,6 +7,7 @@ import io.akkord.api.internal.Redaction;
 import io.akkord.cluster.check.IgnoredSettings;
 import io.akkord.cluster.cli.Main;
 import io.akkord.cluster.cli.node.NodeOptions;
+import io.akkord.cluster.data.DataDirectories;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
@@ -14,6 +15,7 @@ import io.akkord.cluster.settings.Role;
 import io.akkord.cluster.settings.SettingsReader;
 import io.akkord.cluster.tls.SecretArguments;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,6 +107,12 @@ public final class WorkerCommand {
 
     /** Where the pool keeps its logs. */
     public Path folder() {
+        return folder;
+    }
+
+    /** Creates the {@link #folder}, which holds the workers' logs, as a data directory. */
+    public Path createFolder() throws IOException {
+        DataDirectories.of(plan.config()).protect(Files.createDirectories(folder));
         return folder;
     }
 

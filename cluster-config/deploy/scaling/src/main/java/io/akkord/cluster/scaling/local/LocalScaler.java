@@ -32,7 +32,7 @@ final class LocalScaler implements Scaler {
         this.pool = pool;
         this.command = command;
         this.heapPercent = heapPercent;
-        this.folder = Files.createDirectories(command.folder());
+        this.folder = command.createFolder();
     }
 
     @Override

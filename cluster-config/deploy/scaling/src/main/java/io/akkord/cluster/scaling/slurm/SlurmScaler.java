@@ -34,7 +34,7 @@ final class SlurmScaler implements Scaler {
         this.cancelling = new Backoff(nanoTime);
         this.script = script;
         this.tools = tools;
-        this.folder = Files.createDirectories(script.command().folder());
+        this.folder = script.command().createFolder();
     }
 
     @Override

@@ -3,9 +3,9 @@ package io.akkord.cluster.cli.command;
 import com.typesafe.config.Config;
 import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.api.GraphNotFoundException;
-import io.akkord.api.internal.os.OwnerOnly;
 import io.akkord.cluster.check.IgnoredSettings;
 import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.data.DataDirectories;
 import io.akkord.cluster.internal.message.SpellingSuggestion;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.DatabaseSettings;
@@ -110,7 +110,7 @@ public final class JournalOptions {
                 : journalIn(directory);
     }
 
-    /** Makes an empty journal where a coordinator with these options would, unless there is one. */
+    /** Makes an empty journal where a coordinator with these options would, unless there is one, and makes it private. */
     public void makeJournalIfMissing() {
         try {
             place();
@@ -118,6 +118,17 @@ public final class JournalOptions {
             Path inside = (directory == null ? home() : directory).resolve("journal");
             LevelDbFiles.create(directory == null ? written("storage.journal").orElse(inside) : inside);
         }
+        keepPrivate();
+    }
+
+    /** What a command adds is private before the first node starts on it. */
+    private void keepPrivate() {
+        DataDirectories data = DataDirectories.of(coordinator());
+        if (database().isEmpty()) {
+            data.protectBase(directory == null ? home() : directory);
+        }
+        directories().forEach(data::create);
+        directories().forEach(data::protect);
     }
 
     private Path home() {
@@ -274,9 +285,6 @@ public final class JournalOptions {
 
     /** What puts a backup into the journal, which is made if it is a directory that does not exist. */
     public Restore restore() throws IOException {
-        if (database().isEmpty()) {
-            OwnerOnly.directory(directory == null ? home() : directory);
-        }
         makeJournalIfMissing();
         return database()
                 .map(database -> Restore.into(database, checkpoints(database, true)))
