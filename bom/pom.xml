@@ -100,6 +100,11 @@
       </dependency>
       <dependency>
         <groupId>io.akkord</groupId>
+        <artifactId>akkord-database</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
         <artifactId>akkord-formats</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -23,6 +23,7 @@
     <module>storage</module>
     <module>storage-hadoop</module>
     <module>formats</module>
+    <module>database</module>
     <module>collections/array</module>
     <module>collections/image</module>
     <module>collections/bag</module>

@@ -49,6 +49,10 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-database</artifactId>
+    </dependency>
     <!-- Other artifacts to Maven than the whole modules: a program that has akkord too gets those as well. -->
     <dependency>
       <groupId>io.akkord</groupId>

@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
+      <artifactId>akkord-database</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
       <artifactId>akkord-bag</artifactId>
     </dependency>
     <dependency>

@@ -1,6 +1,7 @@
 package io.akkord.persistence.lease;
 
 import io.akkord.core.membership.LeaseRow;
+import io.akkord.database.PostgresDriver;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
 import java.sql.Connection;
@@ -70,7 +71,7 @@ public final class LeaseRows implements AutoCloseable {
     }
 
     boolean isPooled() throws SQLException {
-        return PostgresAccess.isPooled(connection());
+        return PostgresDriver.isPooled(connection());
     }
 
     public void renew(LeaseRow row) throws SQLException {

@@ -3,7 +3,7 @@ package io.akkord.persistence.postgres;
 import com.typesafe.config.Config;
 import com.zaxxer.hikari.HikariDataSource;
 import io.akkord.api.internal.Redaction;
-import io.akkord.persistence.connection.Sessions;
+import io.akkord.database.PostgresDriver;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.LeaseFence;
 import java.net.SocketTimeoutException;
@@ -130,7 +130,7 @@ public final class JournalPool implements AutoCloseable {
     /** Does the work on the calling thread. */
     public <T> T call(Work<T> work) throws SQLException {
         try (Connection connection = connection()) {
-            Runnable cancellation = Sessions.cancellation(connection);
+            Runnable cancellation = PostgresDriver.cancellation(connection);
             try {
                 return work.with(connection);
             } catch (SQLException e) {

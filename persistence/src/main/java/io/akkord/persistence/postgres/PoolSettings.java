@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.util.DriverDataSource;
-import io.akkord.persistence.connection.Sessions;
+import io.akkord.database.PostgresSessions;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -28,7 +28,7 @@ final class PoolSettings {
         Config pool = withLegacy(config);
         HikariConfig hikari = new HikariConfig();
         hikari.setPoolName("akkord-journal");
-        hikari.setDataSource(Sessions.preparing(driver(pool)));
+        hikari.setDataSource(PostgresSessions.preparing(driver(pool)));
         hikari.setMaximumPoolSize(pool.getInt("maxConnections"));
         hikari.setMinimumIdle(pool.getInt("minConnections"));
         hikari.setConnectionTimeout(pool.getDuration("connectionTimeout").toMillis());

@@ -1,9 +1,9 @@
 package io.akkord.persistence.postgres;
 
 import io.akkord.api.internal.Redaction;
-import io.akkord.persistence.connection.Sessions;
+import io.akkord.database.Connections;
+import io.akkord.database.PostgresSessions;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Properties;
@@ -94,18 +94,12 @@ public record PostgresAccess(String url, String user, String password, String sc
         properties.setProperty("connectTimeout", Integer.toString(reachSeconds));
         properties.setProperty("loginTimeout", Integer.toString(reachSeconds + ANSWER_SECONDS));
         properties.setProperty("socketTimeout", Integer.toString(answerSeconds));
-        properties.setProperty("tcpKeepAlive", "true");
         properties.setProperty("targetServerType", "primary");
         try {
-            return Sessions.prepare(DriverManager.getConnection(url, properties), answerSeconds == 0);
+            return PostgresSessions.prepare(Connections.connect(url, properties), answerSeconds == 0);
         } catch (SQLException e) {
             throw PostgresProblems.explain(this, e);
         }
-    }
-
-    /** Asks whether a connection leads through a pooler, in any mode. Session locks and settings are not reliable then. */
-    public static boolean isPooled(Connection connection) throws SQLException {
-        return Sessions.isPooled(connection);
     }
 
     /** The address without options, which may hold secrets. */

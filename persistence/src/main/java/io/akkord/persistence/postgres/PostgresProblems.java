@@ -1,6 +1,7 @@
 package io.akkord.persistence.postgres;
 
 import io.akkord.api.internal.Redaction;
+import io.akkord.database.SqlFailure;
 import io.akkord.persistence.store.JournalUnavailableException;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -45,10 +46,9 @@ public final class PostgresProblems {
     }
 
     private static String reason(PostgresAccess access, SQLException cause) {
-        String state = cause.getSQLState() == null ? "" : cause.getSQLState();
+        String state = SqlFailure.stateOf(cause);
         String said = Redaction.message(firstLine(cause.getMessage()), access.url());
-        // PgBouncer reports all its errors as violations of the protocol.
-        return switch (state.equals("08P01") && said.contains("authentication failed") ? "28P01" : state) {
+        return switch (state) {
             case "28P01", "28000" ->
                 "the server rejected the login of user " + access.user() + " (" + said + "); set " + SETTINGS
                         + "user, and the password in the environment variable AKKORD_POSTGRESQL_PASSWORD";
@@ -66,6 +66,7 @@ public final class PostgresProblems {
             case "57014", "55P03" ->
                 "the server cancelled a statement (" + said
                         + "); try again, and check for long locks and the user's statement_timeout and lock_timeout";
+            case "42000", "55000" -> said;
             case "53300" ->
                 "the server has no connection left (" + said + "); raise its max_connections, or lower " + SETTINGS
                         + "connections";
@@ -104,20 +105,12 @@ public final class PostgresProblems {
     public static boolean isOutage(Throwable error) {
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLTransientConnectionException
-                    || (cause instanceof SQLException sql && isOutage(sql.getSQLState()))) {
+                    || (cause instanceof SQLException sql
+                            && (SqlFailure.of(sql) == SqlFailure.OUTAGE || SqlFailure.endsConnection(sql)))) {
                 return true;
             }
         }
         return false;
-    }
-
-    /** Connection lost, out of resources, the server is being shut down or started, or another one is the primary now. */
-    private static boolean isOutage(@Nullable String state) {
-        return state != null
-                && (state.startsWith("08")
-                        || state.startsWith("53")
-                        || state.startsWith("57P")
-                        || state.equals(READ_ONLY));
     }
 
     static boolean isDuplicate(Throwable error) {

@@ -2,6 +2,7 @@ package io.akkord.persistence.postgres;
 
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.database.Publications;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.JournalVersionException;
 import io.akkord.persistence.store.StoredVersion;
@@ -89,7 +90,8 @@ public final class PostgresSchema implements StoredVersion {
             requireServer(connection);
             connection.setAutoCommit(false);
             statement.execute(ONE_AT_A_TIME);
-            statement.execute(sql());
+            Publications.createUnlessSubscribed(
+                    connection, sql(), "with the statements that \"akkord journal create-schema --show-sql\" shows");
             connection.commit();
             requireVersion(statement);
         } catch (SQLException e) {

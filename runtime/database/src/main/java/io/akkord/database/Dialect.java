@@ -1,4 +1,4 @@
-package io.akkord.table.internal.jdbc;
+package io.akkord.database;
 
 import java.sql.Connection;
 import java.sql.ResultSetMetaData;
@@ -48,7 +48,7 @@ public enum Dialect {
         };
     }
 
-    String createIfMissing(String table) {
+    public String createIfMissing(String table) {
         return this == SQL_SERVER
                 ? "IF OBJECT_ID('" + table + "') IS NULL CREATE TABLE " + table
                 : "CREATE TABLE IF NOT EXISTS " + table;

@@ -1,4 +1,4 @@
-package io.akkord.persistence.connection;
+package io.akkord.database;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

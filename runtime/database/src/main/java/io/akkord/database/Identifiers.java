@@ -1,4 +1,4 @@
-package io.akkord.table.internal.jdbc;
+package io.akkord.database;
 
 import java.util.List;
 import java.util.regex.MatchResult;

@@ -1,4 +1,4 @@
-package io.akkord.persistence.connection;
+package io.akkord.database;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -6,25 +6,24 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.core.BaseConnection;
-import org.postgresql.core.TransactionState;
 
-/** Gives a connection through a pooler the time limits of a direct one, without leaving any state in the server's session. */
-record PoolerConnection(BaseConnection driver, boolean isPatient) {
+/** Limits the time of statements through a pooler, also of those outside of transactions, without a setting in the server's session. */
+final class PoolerConnection {
 
     private static final String OUTCOME_UNKNOWN = "08007";
 
-    static Connection of(Connection connection, boolean isPatient) throws SQLException {
-        PoolerConnection pooled = new PoolerConnection(connection.unwrap(BaseConnection.class), isPatient);
-        pooled.driver.setPrepareThreshold(0);
+    private PoolerConnection() {}
+
+    static Connection of(Connection connection) {
         return Forwarding.of(Connection.class, connection, (method, call) -> {
             Object result = call.proceed();
-            return result instanceof Statement statement ? pooled.limited(method.getReturnType(), statement) : result;
+            return result instanceof Statement statement
+                    ? limited(method.getReturnType(), statement, Connections.statementMillis(connection))
+                    : result;
         });
     }
 
-    private Object limited(Class<?> type, Statement statement) throws SQLException {
-        int millis = Sessions.statementMillis(driver);
+    private static Object limited(Class<?> type, Statement statement, int millis) throws SQLException {
         statement.setQueryTimeout(millis == 0 ? 0 : Math.max(1, millis / 1000));
         return Forwarding.of(
                 type,
@@ -33,8 +32,7 @@ record PoolerConnection(BaseConnection driver, boolean isPatient) {
     }
 
     /** A commit that is cancelled while it waits for a synchronous standby reports success, with only a warning. */
-    private @Nullable Object execute(Statement statement, Forwarding.Call call) throws Throwable {
-        limitTransaction();
+    private static @Nullable Object execute(Statement statement, Forwarding.Call call) throws Throwable {
         long started = System.nanoTime();
         Object result = call.proceed();
         long limit = TimeUnit.SECONDS.toNanos(statement.getQueryTimeout());
@@ -44,13 +42,5 @@ record PoolerConnection(BaseConnection driver, boolean isPatient) {
             throw new SQLException("the commit was not confirmed in time: " + warning.getMessage(), OUTCOME_UNKNOWN);
         }
         return result;
-    }
-
-    private void limitTransaction() throws SQLException {
-        if (!isPatient && !driver.getAutoCommit() && driver.getTransactionState() == TransactionState.IDLE) {
-            try (Statement statement = driver.createStatement()) {
-                statement.execute("SET LOCAL " + Sessions.IDLE_LIMIT);
-            }
-        }
     }
 }

@@ -1,29 +1,31 @@
-package io.akkord.persistence.connection;
+package io.akkord.database;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import javax.sql.DataSource;
-import org.postgresql.PGConnection;
-import org.postgresql.core.BaseConnection;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Prepares new connections. A direct connection gets session settings. Behind a pooler, the server's session is shared with
- * other programs, so nothing may outlast a transaction.
+ * Prepares new connections to PostgreSQL. Behind a pooler, the server's session is shared with other programs, so nothing may
+ * outlast a transaction.
  */
-public final class Sessions {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
+public final class PostgresSessions {
 
     /** The server soon notices a machine that is gone, whatever its own settings are, and releases its locks. */
     private static final String KEEP_ALIVE =
             "SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 2; SET tcp_keepalives_count = 3";
 
     /** This covers a process that hangs in a transaction, whose machine still answers keep-alives. */
-    static final String IDLE_LIMIT = "idle_in_transaction_session_timeout = '20s'";
+    private static final String IDLE_LIMIT = "idle_in_transaction_session_timeout = '20s'";
+
+    /** A task may compute between two statements. */
+    private static final Duration IDLE_LIMIT_OF_TASKS = Duration.ofMinutes(5);
+
+    private static final String USERS_LIMITS = """
+            SELECT name, setting FROM pg_settings
+            WHERE name IN ('statement_timeout', 'lock_timeout', 'idle_in_transaction_session_timeout')""";
 
     /** A lower limit of the user stays in force. */
     private static final String STATEMENT_LIMIT = """
@@ -37,10 +39,11 @@ public final class Sessions {
      */
     private static final String USE_INDEXES = "SET enable_seqscan = off; SET enable_bitmapscan = off; SET jit = off";
 
-    private Sessions() {}
+    private PostgresSessions() {}
 
     /**
-     * Returns the connection to use in place of a new one, which is closed if this fails.
+     * Returns the connection that the journal uses in place of a new one, which is closed if this fails. Most of its statements run
+     * outside of transactions, so a direct connection gets session settings.
      *
      * @param isPatient whether the caller may pause for any time within a transaction
      */
@@ -57,17 +60,21 @@ public final class Sessions {
     }
 
     private static Connection prepare(Connection connection, boolean isPatient, String settings) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            if (isPooled(connection)) {
-                return PoolerConnection.of(connection, isPatient);
+        try {
+            if (PostgresDriver.isPooled(connection)) {
+                PostgresDriver.nameNoStatements(connection);
+                return PoolerConnection.of(
+                        isPatient ? connection : LocalSettings.of(connection, "SET LOCAL " + IDLE_LIMIT));
             }
-            int limit = statementMillis(connection);
-            statement.execute(String.join(
-                    "; ",
-                    KEEP_ALIVE,
-                    settings,
-                    isPatient ? "" : "SET " + IDLE_LIMIT,
-                    limit == 0 ? "" : STATEMENT_LIMIT.formatted(limit)));
+            int limit = Connections.statementMillis(connection);
+            Statements.execute(
+                    connection,
+                    String.join(
+                            "; ",
+                            KEEP_ALIVE,
+                            settings,
+                            isPatient ? "" : "SET " + IDLE_LIMIT,
+                            limit == 0 ? "" : STATEMENT_LIMIT.formatted(limit)));
             return connection;
         } catch (SQLException e) {
             connection.close();
@@ -75,32 +82,39 @@ public final class Sessions {
         }
     }
 
-    /** A pooler announces a process id of its own at the login, because it has to route cancellations. */
-    public static boolean isPooled(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT pg_backend_pid()")) {
-            return row.next()
-                    && row.getInt(1) != connection.unwrap(PGConnection.class).getBackendPID();
-        }
-    }
-
-    /** A statement must end before the driver gives up its socket, or its server process would stay. Zero means no limit. */
-    static int statementMillis(Connection connection) throws SQLException {
-        return connection.getNetworkTimeout() / 6 * 5;
-    }
-
-    /**
-     * Returns a blocking action that cancels the connection's statement, also after the driver has closed the socket. It is
-     * needed for a commit that waits for a standby, to which the server applies no time limit.
-     */
-    public static Runnable cancellation(Connection connection) throws SQLException {
-        BaseConnection driver = connection.unwrap(BaseConnection.class);
-        return () -> {
-            try {
-                driver.getQueryExecutor().sendQueryCancel();
-            } catch (SQLException e) {
-                LOG.debug("an abandoned statement could not be cancelled", e);
+    /** Only writers repeat a statement often enough to gain from a name for it. */
+    static Connection prepare(Connection connection, Connections.Use use) throws SQLException {
+        if (PostgresDriver.isOf(connection)) {
+            if (use.writes() && !PostgresDriver.isPooled(connection)) {
+                Statements.execute(connection, KEEP_ALIVE);
+            } else {
+                PostgresDriver.nameNoStatements(connection);
             }
-        };
+        }
+        return use == Connections.Use.QUERY
+                ? connection
+                : LocalSettings.of(connection, "SET TRANSACTION ISOLATION LEVEL READ COMMITTED" + limits(connection));
+    }
+
+    private static String limits(Connection connection) throws SQLException {
+        Map<String, Long> limits = Statements.query(connection, USERS_LIMITS, 0, rows -> {
+            Map<String, Long> users = new HashMap<>();
+            while (rows.next()) {
+                users.put(rows.getString(1), rows.getLong(2));
+            }
+            return users;
+        });
+        long statement = Connections.least(
+                limits.getOrDefault("statement_timeout", 0L), Connections.statementMillis(connection));
+        StringBuilder settings = new StringBuilder();
+        limits.forEach((name, users) -> {
+            long own = switch (name) {
+                case "statement_timeout" -> statement;
+                case "lock_timeout" -> Connections.lockMillis(statement);
+                default -> IDLE_LIMIT_OF_TASKS.toMillis();
+            };
+            settings.append("; SET LOCAL ").append(name).append(" = ").append(Connections.least(users, own));
+        });
+        return settings.toString();
     }
 }

@@ -1,9 +1,10 @@
-package io.akkord.table.internal.jdbc;
+package io.akkord.database;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,6 +37,18 @@ public final class Statements {
             }
             return all;
         };
+    }
+
+    /** Returns the first column of a query. */
+    public static List<String> texts(Connection connection, String sql, Object... values) throws SQLException {
+        return query(connection, sql, 0, eachRow(row -> row.getString(1)), values);
+    }
+
+    /** Runs statements without parameters, in which a question mark has no meaning. */
+    public static void execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
     }
 
     public static int update(Connection connection, String sql, Object... values) throws SQLException {

@@ -1,5 +1,8 @@
-/** Adapts connections to PostgreSQL to poolers and time limits, for the journal and its tools. One thread uses a connection at a time. */
+/**
+ * Opens connections to relational databases and classifies their errors, for the journal, tables and streams. It is not API. One
+ * thread uses a connection at a time.
+ */
 @NullMarked
-package io.akkord.persistence.connection;
+package io.akkord.database;
 
 import org.jspecify.annotations.NullMarked;

@@ -305,7 +305,8 @@ public final class TableWriter {
      * @param name the name of the table as it is written in the database's SQL, optionally with its schema
      * @param login the user name, and the location of the password on the workers
      * @return the number of rows written
-     * @throws TableException if the query fails, the database refuses the rows, or a column would round a value
+     * @throws TableException if the query fails, the database refuses the rows, a column would round a value, or an
+     *     overwrite could change another table
      * @throws IllegalArgumentException if the name is not a plain, quoted or schema-qualified SQL identifier
      */
     public long jdbc(String url, String name, JdbcOptions login) {

@@ -8,6 +8,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A PgBouncer in transaction mode in front of a {@link PostgresServer}, on a free port of the loopback interface. It ends with
@@ -18,7 +21,7 @@ public final class PgBouncer implements AutoCloseable {
     /** Round robin exposes any reliance on a session. Drivers before 42.7.5 send the ignored parameter. */
     private static final String SETTINGS = """
             [databases]
-            akkord = host=127.0.0.1 port=%s
+            * = host=127.0.0.1 port=%s
             [pgbouncer]
             listen_addr = 127.0.0.1
             listen_port = %s
@@ -37,7 +40,7 @@ public final class PgBouncer implements AutoCloseable {
     private final PostgresServer server;
     private final ServerProcess process;
 
-    private PgBouncer(PostgresServer server, int connections) throws IOException {
+    private PgBouncer(PostgresServer server, int connections, Map<String, String> passwords) throws IOException {
         this.server = server;
         Path program = ServerAccount.program("pgbouncer")
                 .orElseThrow(() ->
@@ -48,7 +51,12 @@ public final class PgBouncer implements AutoCloseable {
         Files.writeString(files.root().resolve("pgbouncer.ini"), SETTINGS.formatted(server.port(), port, connections));
         ServerFiles.writeSecret(
                 files.root().resolve("users.txt"),
-                "\"" + server.access().user() + "\" \"" + server.access().password() + "\"\n");
+                Stream.concat(
+                                Stream.of(Map.entry(
+                                        server.access().user(), server.access().password())),
+                                passwords.entrySet().stream())
+                        .map(user -> "\"" + user.getKey() + "\" \"" + user.getValue() + "\"\n")
+                        .collect(Collectors.joining()));
         ServerAccount account = new ServerAccount();
         account.ownAll(files.root());
         this.process = ServerProcess.start(
@@ -69,8 +77,13 @@ public final class PgBouncer implements AutoCloseable {
      * @throws AkkordException if it is not installed or does not start
      */
     public static PgBouncer start(PostgresServer server, int connections) {
+        return start(server, connections, Map.of());
+    }
+
+    /** As {@link #start(PostgresServer, int)}, with the passwords of further users by their names. */
+    public static PgBouncer start(PostgresServer server, int connections, Map<String, String> passwords) {
         try {
-            return new PgBouncer(server, connections);
+            return new PgBouncer(server, connections, passwords);
         } catch (IOException e) {
             throw new UncheckedIOException("the files of PgBouncer cannot be written", e);
         }
@@ -81,13 +94,14 @@ public final class PgBouncer implements AutoCloseable {
         return access(server.access());
     }
 
+    /** Returns the URL of any database of the server. */
+    public String url(String database) {
+        return PostgresAccess.URL_PREFIX + "//127.0.0.1:" + port + "/" + database;
+    }
+
     /** Returns the access to any journal of the server through this pooler. */
     public PostgresAccess access(PostgresAccess direct) {
-        return new PostgresAccess(
-                PostgresAccess.URL_PREFIX + "//127.0.0.1:" + port + "/akkord",
-                direct.user(),
-                direct.password(),
-                direct.schema());
+        return new PostgresAccess(url("akkord"), direct.user(), direct.password(), direct.schema());
     }
 
     @Override

@@ -75,7 +75,7 @@ public final class PostgresServer implements AutoCloseable {
         return new PostgresServer(true);
     }
 
-    /** As {@link #start}, but a commit does not wait for the disk: for tests that kill no machine. */
+    /** As {@link #start}, but a commit does not wait for the disk: for tests that kill no machine. It allows logical replicas. */
     public static PostgresServer startWithoutSync() {
         return new PostgresServer(false);
     }
@@ -213,7 +213,9 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Starts a server on data that are there, and waits until it answers. */
     ServerProcess launch(Path from, int at) {
-        List<String> sync = List.of("fsync=" + durable, "synchronous_commit=" + (durable ? "on" : "off"));
+        List<String> sync = durable
+                ? List.of("fsync=on", "synchronous_commit=on")
+                : List.of("fsync=off", "synchronous_commit=off", "wal_level=logical");
         List<String> options = Stream.concat(OPTIONS.stream(), sync.stream())
                 .flatMap(option -> Stream.of("-c", option))
                 .toList();

@@ -1,16 +1,16 @@
 package io.akkord.stream.jdbc;
 
 import io.akkord.api.AkkordException;
+import io.akkord.database.Connections.Use;
+import io.akkord.database.Identifiers;
+import io.akkord.database.SqlFailure;
 import io.akkord.stream.client.Clients;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.value.StreamException;
 import io.akkord.table.format.JdbcOptions;
-import io.akkord.table.internal.jdbc.Identifiers;
-import io.akkord.table.internal.jdbc.Outages;
 import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.jdbc.Database;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.sql.Connection;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  */
 public record Jdbc(Database database) {
 
-    private static final int PATIENCE_MILLIS = 300_000;
     private static final int PING_SECONDS = 5;
 
     /** Is done in a transaction. */
@@ -77,7 +76,7 @@ public record Jdbc(Database database) {
      * {@code akkord_batches}, which is created if necessary.
      *
      * <p>Because rows are written by key, the results of a rewind replace the earlier results. The stream retries
-     * during a database outage. A row that violates a type or a constraint is a poison record, and other SQL errors fail
+     * during a database outage. A row that violates a type or a constraint, or that a column would round, is a poison record, and other SQL errors fail
      * the stream.
      *
      * @param table the name of an existing table
@@ -94,13 +93,29 @@ public record Jdbc(Database database) {
 
     /** What may pass is an {@link IOException}. */
     <T> T inTransaction(boolean onlyReads, Work<T> work) throws IOException {
+        try {
+            return SqlFailure.retryingLimits(() -> commit(onlyReads ? Use.POLL : Use.WRITE, work));
+        } catch (SQLException e) {
+            SQLException cause = SqlFailure.causeOf(e);
+            SqlFailure failure = SqlFailure.of(cause);
+            if (failure.passes()) {
+                throw new IOException(database.describe(cause));
+            }
+            // The driver's exception may quote a password, so a new one says that a row is to blame.
+            throw failure == SqlFailure.VALUE
+                    ? new StreamException(database.describe(cause), new SQLDataException())
+                    : new StreamException(database.describe(cause));
+        }
+    }
+
+    private <T> T commit(Use use, Work<T> work) throws SQLException, IOException {
         AtomicBoolean isNew = new AtomicBoolean();
         Clients.Maker<Open, SQLException> maker = () -> {
             isNew.set(true);
-            return Open.of(connect(onlyReads), onlyReads);
+            return new Open(connect(use));
         };
         try {
-            return Clients.use(List.of(this, onlyReads), Open::isAlive, maker, open -> {
+            return Clients.use(List.of(this, use), Open::isAlive, maker, open -> {
                 T result = work.with(open.connection());
                 open.connection().commit();
                 return result;
@@ -108,47 +123,21 @@ public record Jdbc(Database database) {
         } catch (SQLException e) {
             // PostgreSQL refuses the statements that a connection has prepared before a table was altered.
             if (!isNew.get() && "0A000".equals(e.getSQLState())) {
-                return inTransaction(onlyReads, work);
+                return commit(use, work);
             }
-            SQLException cause = Outages.causeOf(e);
-            if (Outages.mayPass(cause)) {
-                throw new IOException(database.describe(cause));
-            }
-            // The driver's exception may quote a password, so a new one says that a row is to blame.
-            throw Outages.isOfRow(cause)
-                    ? new StreamException(database.describe(cause), new SQLDataException())
-                    : new StreamException(database.describe(cause));
+            throw e;
         }
     }
 
-    private Connection connect(boolean onlyReads) throws SQLException, IOException {
+    private Connection connect(Use use) throws SQLException, IOException {
         try {
-            return database.connect(onlyReads);
-        } catch (NoSuchFileException e) {
-            throw new StreamException(
-                    "the password file " + e.getFile() + " does not exist; create it on the workers", e);
+            return database.connect(use);
         } catch (AkkordException e) {
             throw new StreamException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    /** Some drivers commit what is open when they are closed. */
     private record Open(Connection connection) implements AutoCloseable {
-
-        static Open of(Connection connection, boolean onlyReads) throws SQLException {
-            if (onlyReads
-                    && connection
-                            .getMetaData()
-                            .supportsTransactionIsolationLevel(Connection.TRANSACTION_READ_COMMITTED)) {
-                connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-            }
-            try {
-                connection.setNetworkTimeout(Runnable::run, PATIENCE_MILLIS);
-            } catch (SQLFeatureNotSupportedException ignored) {
-                // It waits as long as its URL says.
-            }
-            return new Open(connection);
-        }
 
         /** The server or a firewall may have dropped the connection while the stream ran on other workers. */
         boolean isAlive() {
@@ -161,9 +150,7 @@ public record Jdbc(Database database) {
 
         @Override
         public void close() throws SQLException {
-            try (connection) {
-                connection.rollback();
-            }
+            connection.close();
         }
     }
 }

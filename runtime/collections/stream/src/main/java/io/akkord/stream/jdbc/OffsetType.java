@@ -1,6 +1,6 @@
 package io.akkord.stream.jdbc;
 
-import io.akkord.table.internal.jdbc.Dialect;
+import io.akkord.database.Dialect;
 import io.akkord.table.internal.jdbc.TargetColumn;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;

@@ -1,7 +1,7 @@
 package io.akkord.stream.jdbc;
 
-import io.akkord.table.internal.jdbc.Dialect;
-import io.akkord.table.internal.jdbc.Statements;
+import io.akkord.database.Dialect;
+import io.akkord.database.Statements;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.akkord.stream.jdbc;
 
+import io.akkord.database.Dialect;
+import io.akkord.database.Statements;
 import io.akkord.formats.json.JsonText;
-import io.akkord.table.internal.jdbc.Dialect;
-import io.akkord.table.internal.jdbc.Statements;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;

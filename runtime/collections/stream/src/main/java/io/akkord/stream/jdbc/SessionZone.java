@@ -1,6 +1,6 @@
 package io.akkord.stream.jdbc;
 
-import io.akkord.table.internal.jdbc.Statements;
+import io.akkord.database.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDateTime;

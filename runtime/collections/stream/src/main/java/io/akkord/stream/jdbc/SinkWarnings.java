@@ -16,17 +16,6 @@ record SinkWarnings(String sink) {
 
     private static final Set<List<Object>> REPORTED = ConcurrentHashMap.newKeySet();
 
-    void checkRounding(TargetColumn column, List<Object> values) {
-        if (!REPORTED.contains(List.of(sink, List.of("rounding", column)))
-                && values.stream().anyMatch(value -> Rounding.isRounded(column, value))) {
-            warn(
-                    List.of("rounding", column),
-                    "The column " + column.name() + " of type " + column.typeName()
-                            + " rounds the values that a stream writes to " + sink
-                            + ". Round them in the program if that is intended, or else change the type of the column.");
-        }
-    }
-
     /**
      * Checks the values for a MariaDB or MySQL {@code TIMESTAMP}.
      *

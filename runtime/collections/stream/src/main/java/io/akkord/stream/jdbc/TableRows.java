@@ -1,11 +1,12 @@
 package io.akkord.stream.jdbc;
 
+import io.akkord.database.Dialect;
+import io.akkord.database.Statements;
 import io.akkord.formats.name.NameMatching;
 import io.akkord.stream.jdbc.UpsertSql.Command;
 import io.akkord.stream.value.SetAside;
 import io.akkord.stream.value.StreamException;
-import io.akkord.table.internal.jdbc.Dialect;
-import io.akkord.table.internal.jdbc.Statements;
+import io.akkord.table.internal.jdbc.Packets;
 import io.akkord.table.internal.jdbc.TargetColumn;
 import io.akkord.table.value.JavaTypes;
 import java.lang.reflect.RecordComponent;
@@ -110,6 +111,11 @@ final class TableRows {
     /** Of several records whose keys are equal for the database, the last one counts. */
     void upsert(List<? extends Record> records) throws SQLException {
         List<Record> latest = lastOfEachKey(records);
+        for (Field field : fields.values()) {
+            for (Object value : field.presentIn(latest)) {
+                field.column().requireExact(value);
+            }
+        }
         boolean needsUtc = fields.values().stream()
                 .anyMatch(field -> field.column().hidesInstants()
                         && latest.stream().anyMatch(record -> field.of(record) instanceof OffsetDateTime));
@@ -122,15 +128,20 @@ final class TableRows {
         if (sql.dialect() == Dialect.POSTGRESQL) {
             // Its driver gives the session the zone of this JVM.
             Statements.update(connection, "SET LOCAL TIME ZONE 'UTC'");
-        } else if (needsUtc) {
-            Statements.update(connection, "SET @akkord_zone = @@time_zone, time_zone = '+00:00'");
         }
-        write(latest);
-        fields.values().forEach(field -> warnings.checkRounding(field.column(), field.presentIn(latest)));
-        // After a failure, the connection is not used again.
         if (needsUtc) {
-            Statements.update(connection, "SET time_zone = @akkord_zone");
+            writeInUtc(latest);
+        } else {
+            write(latest);
         }
+    }
+
+    private void writeInUtc(List<Record> records) throws SQLException {
+        String zone = Statements.texts(connection, "SELECT @@time_zone").getFirst();
+        Statements.update(connection, "SET time_zone = '+00:00'");
+        write(records);
+        // After a failure, nothing is committed, and the connection is not used again.
+        Statements.update(connection, "SET time_zone = ?", zone);
     }
 
     private void write(List<Record> records) throws SQLException {
@@ -170,7 +181,6 @@ final class TableRows {
                     throw new SQLDataException(
                             record + " is not a " + type.getSimpleName() + " with a key; filter such records out");
                 }
-                field.column().requireExactKey(value);
                 key.add(value);
             }
             byKey.put(key, record);
@@ -191,14 +201,20 @@ final class TableRows {
                 .hashCode();
         String tag = sql.dialect() == Dialect.POSTGRESQL ? " -- " + types : "";
         try (PreparedStatement statement = connection.prepareStatement(command.sql() + tag)) {
+            Packets packets = new Packets(connection, command.sql());
+            IntStream.Builder results = IntStream.builder();
             for (Record record : records) {
-                int index = 1;
-                for (Field field : parameters) {
-                    bind(statement, index++, field, record);
+                List<@Nullable Object> row = parametersOf(record, parameters);
+                if (packets.beginsWith(row)) {
+                    IntStream.of(statement.executeBatch()).forEach(results);
+                }
+                for (int i = 0; i < row.size(); i++) {
+                    parameters.get(i).column().bind(statement, i + 1, row.get(i));
                 }
                 statement.addBatch();
             }
-            int[] counts = statement.executeBatch();
+            IntStream.of(statement.executeBatch()).forEach(results);
+            int[] counts = results.build().toArray();
             // The native upsert of MySQL counts an updated row twice.
             if (command.equals(sql.update())) {
                 IntStream.of(counts).filter(rows -> rows > 1).findFirst().ifPresent(warnings::warnOfSeveralRows);
@@ -218,12 +234,16 @@ final class TableRows {
         }
     }
 
-    private static void bind(PreparedStatement statement, int index, Field field, Record record) throws SQLException {
-        try {
-            field.column().bind(statement, index, field.of(record));
-        } catch (IllegalArgumentException noJson) {
-            throw new SQLDataException(field.component().getName() + ": " + noJson.getMessage());
+    private static List<@Nullable Object> parametersOf(Record record, List<Field> fields) throws SQLException {
+        List<@Nullable Object> row = new ArrayList<>(fields.size());
+        for (Field field : fields) {
+            try {
+                row.add(field.column().parameter(field.of(record)));
+            } catch (IllegalArgumentException noJson) {
+                throw new SQLDataException(field.component().getName() + ": " + noJson.getMessage());
+            }
         }
+        return row;
     }
 
     private List<Field> fields(List<String> columns) {

@@ -1,5 +1,8 @@
 package io.akkord.stream.jdbc;
 
+import io.akkord.database.Dialect;
+import io.akkord.database.SqlFailure;
+import io.akkord.database.Statements;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.connect.StatefulSink;
@@ -8,9 +11,6 @@ import io.akkord.stream.internal.sink.LostBatchesException;
 import io.akkord.stream.internal.sink.SelfCheckingSink;
 import io.akkord.stream.value.StreamException;
 import io.akkord.table.internal.jdbc.Batches;
-import io.akkord.table.internal.jdbc.Dialect;
-import io.akkord.table.internal.jdbc.Outages;
-import io.akkord.table.internal.jdbc.Statements;
 import io.akkord.table.internal.jdbc.TargetColumn;
 import java.io.IOException;
 import java.sql.Connection;
@@ -121,8 +121,8 @@ public record Upsert(Jdbc database, String table, List<String> key)
             rows.upsert(records);
             return Optional.empty();
         } catch (SQLException e) {
-            SQLException cause = Outages.causeOf(e);
-            if (Outages.mayPass(cause) || !Outages.isOfRow(cause)) {
+            SQLException cause = SqlFailure.causeOf(e);
+            if (SqlFailure.of(cause) != SqlFailure.VALUE) {
                 throw e;
             }
             connection.rollback(before);

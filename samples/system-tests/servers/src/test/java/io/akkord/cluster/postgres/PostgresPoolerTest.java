@@ -9,6 +9,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.settings.ConfigLayers;
+import io.akkord.database.PostgresDriver;
 import io.akkord.persistence.postgres.JournalPool;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
@@ -67,8 +68,8 @@ class PostgresPoolerTest {
         try (PgBouncer pooler = pooler(1);
                 Connection pooled = pooler.access(direct).connect("a test");
                 Connection plain = direct.connect("a test")) {
-            assertThat(PostgresAccess.isPooled(pooled)).isTrue();
-            assertThat(PostgresAccess.isPooled(plain)).isFalse();
+            assertThat(PostgresDriver.isPooled(pooled)).isTrue();
+            assertThat(PostgresDriver.isPooled(plain)).isFalse();
             pooled.setAutoCommit(false);
             for (int i = 0; i < 10; i++) {
                 assertThat(ask(pooled, "SHOW idle_in_transaction_session_timeout"))

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.Period;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,7 @@ class JdbcSinkTest {
     @Test
     void aServerThatIsReadOnlyIsWaitedFor() throws Exception {
         create(POSTGRESQL, "k int PRIMARY KEY, v int");
-        jdbc = POSTGRESQL.jdbc("?options=-c%20default_transaction_read_only=on");
+        jdbc = POSTGRESQL.directJdbc("?options=-c%20default_transaction_read_only=on");
 
         assertThatThrownBy(() -> write(new Row(1, 1)))
                 .isInstanceOf(IOException.class)
@@ -207,8 +208,14 @@ class JdbcSinkTest {
     })
     void aKeyThatAnotherWriterIsInsertingIsReplaced(TestDatabase in, String waiting) throws Exception {
         create(in, "k int PRIMARY KEY, v int");
+        writeAround(in, "INSERT INTO target VALUES (1, 1)", waiting);
+        assertThat(in.query(ROWS)).containsExactly("1=2");
+    }
+
+    /** Writes the row 1=2, and commits another transaction once a query shows that the batch waits for it. */
+    private void writeAround(TestDatabase in, String statement, String waiting) throws Exception {
         FutureTask<Void> writing = new FutureTask<>(() -> write(new Row(1, 2)));
-        try (Connection other = in.begin("INSERT INTO target VALUES (1, 1)")) {
+        try (Connection other = in.begin(statement)) {
             new Thread(writing).start();
             while (!writing.isDone() && in.query(waiting).isEmpty()) {
                 assertThat(Thread.interrupted())
@@ -218,7 +225,6 @@ class JdbcSinkTest {
             other.commit();
         }
         writing.get();
-        assertThat(in.query(ROWS)).containsExactly("1=2");
     }
 
     @ParameterizedTest
@@ -245,7 +251,7 @@ class JdbcSinkTest {
     void keysAndWholeNumbersAreNotRounded(TestDatabase in) throws Exception {
         create(in, "k timestamp(0) PRIMARY KEY, v int");
         assertRefused(new Row(Instant.ofEpochMilli(5_001), 1), "would round");
-        assertRefused(new Row(Instant.ofEpochMilli(5_000), 1.5), "would round 1.5");
+        assertRefused(new Row(Instant.ofEpochMilli(5_000), 1.5), "would round or cut 1.5");
     }
 
     @ParameterizedTest
@@ -275,7 +281,8 @@ class JdbcSinkTest {
     void aTimeoutIsNotTakenForATableWithoutBatches() throws Exception {
         create(POSTGRESQL, "k int PRIMARY KEY, v int");
         write(new Row(1, 1));
-        Sink<Record> sink = POSTGRESQL.jdbc("?options=-clock_timeout%3D50").upsert("target", "k");
+        Sink<Record> sink =
+                POSTGRESQL.directJdbc("?options=-clock_timeout%3D50").upsert("target", "k");
 
         try (Connection other = POSTGRESQL.begin("LOCK TABLE akkord_batches")) {
             assertThatThrownBy(() -> sink.lastBatch(series))
@@ -317,25 +324,72 @@ class JdbcSinkTest {
 
     @ParameterizedTest
     @EnumSource
-    void aColumnThatRoundsOtherValuesIsReportedOnce(TestDatabase in) throws Exception {
+    void aValueThatItsColumnWouldRoundIsRejected(TestDatabase in) throws Exception {
         Instant time = Instant.ofEpochSecond(5);
         assertRounds(in, "decimal(9, 2)", 0.1, 0.125);
+        assertRounds(in, "decimal(9, 2)", "0.10", "0.125");
         assertRounds(in, "decimal(9, 0)", new BigDecimal("2.00"), new BigDecimal("2.5"));
         assertRounds(in, "timestamp(3)", time.plusMillis(1), time.plusNanos(1_000));
+        assertRounds(in, "timestamp(0)", "2020-01-01 10:00:00.000", "2020-01-01 10:00:00.5");
         assertRounds(in, "time(0)", LocalTime.NOON, LocalTime.NOON.plusNanos(1_000));
         assertRounds(in, "date", LocalDateTime.of(2020, 1, 1, 0, 0), LocalDateTime.of(2020, 1, 1, 9, 0));
+        assertRounds(in, "date", "2020-01-01 00:00:00", "2020-01-01 00:09:00");
         assertRounds(in, "float4", 0.1, 0.123456789012);
         assertRounds(in, "float8", 0.1 + 0.2, (1L << 53) + 1);
+        assertRounds(in, "varchar(2)", "ab", "ab ");
+    }
+
+    @Test
+    void postgresRoundsNoElementAndNoInterval() throws Exception {
+        POSTGRESQL.execute("CREATE DOMAIN cents AS numeric(6, 2)");
+        assertRounds(POSTGRESQL, "cents[]", List.of(1.01), new double[] {1, 1.005});
+        assertRounds(POSTGRESQL, "interval day", Period.ofDays(2), Duration.ofHours(48));
+        assertRounds(POSTGRESQL, "interval hour", Duration.ofHours(48), Duration.ofMinutes(61));
+        assertStored(POSTGRESQL, "numeric", 0.1 + 0.2, "0.30000000000000004");
     }
 
     private void assertRounds(TestDatabase in, String type, Object exact, Object rounded) throws Exception {
         create(in, "k int PRIMARY KEY, v " + type);
-        assertThat(Warnings.during(() -> write(new Row(1, exact)))).as(type).isEmpty();
-        assertThat(Warnings.during(() -> {
-                    write(new Row(1, rounded));
-                    write(new Row(2, rounded));
-                }))
-                .as(type)
-                .containsOnlyOnce("rounds the values");
+        write(new Row(1, exact));
+        assertThatThrownBy(() -> write(new Row(2, exact), new Row(3, rounded)), type)
+                .isInstanceOfSatisfying(
+                        RejectedRecordsException.class,
+                        rejected -> assertThat(rejected.causes()).containsOnlyKeys(1))
+                .hasMessageContaining("would round");
+    }
+
+    @Test
+    void theKeyZeroIsNoRequestToGenerateAKey() throws Exception {
+        create(MARIADB, "k int AUTO_INCREMENT PRIMARY KEY, v int");
+        write(new Row(0, 1));
+        write(new Row(0, 2));
+        assertThat(MARIADB.query(ROWS)).containsExactly("0=2");
+    }
+
+    @Test
+    void aRowThatTheApplicationChangesDuringTheBatchIsUpdatedToo() throws Exception {
+        create(MARIADB, "k int PRIMARY KEY, v int, visits int DEFAULT 0");
+        jdbc = MARIADB.jdbc("?sessionVariables=innodb_snapshot_isolation=ON");
+        write(new Row(1, 1));
+        writeAround(
+                MARIADB,
+                "UPDATE target SET visits = 7",
+                "SELECT 1 FROM information_schema.processlist WHERE info LIKE 'UPDATE target SET `v`%'");
+        assertThat(MARIADB.query("SELECT concat(v, visits) FROM target")).containsExactly("27");
+    }
+
+    @Test
+    void aBatchIsCutToTheSizeOfAPacketAndOnlyALargerRowIsRejected() throws Exception {
+        create(MARIADB, "k int PRIMARY KEY, v longtext");
+        write(IntStream.range(0, 9)
+                .mapToObj(key -> new Row(key, "é'".repeat(100_000)))
+                .toArray(Row[]::new));
+
+        assertThatThrownBy(() -> write(new Row(10, "small"), new Row(11, "é".repeat(600_000))))
+                .isInstanceOfSatisfying(
+                        RejectedRecordsException.class,
+                        rejected -> assertThat(rejected.causes()).containsOnlyKeys(1))
+                .hasMessageContaining("max_allowed_packet");
+        assertThat(MARIADB.query("SELECT sum(char_length(v)) FROM target")).containsExactly("1800000");
     }
 }

@@ -263,7 +263,7 @@ class JdbcSourceTest {
     void aSurveyThatReturnsToAWorkerReplacesTheConnectionThatWasDroppedMeanwhile(@TempDir Path directory)
             throws Exception {
         create(POSTGRESQL, "id");
-        source = POSTGRESQL.jdbc("?ApplicationName=turns").rows("SELECT * FROM events", "id");
+        source = POSTGRESQL.directJdbc("?ApplicationName=turns").rows("SELECT * FROM events", "id");
         Provisions.Limits limits = new Provisions.Limits(1 << 20, 1, List.of("*"));
         try (Provisions a = new Provisions(directory, limits, bytes -> {});
                 Provisions b = new Provisions(directory, limits, bytes -> {})) {

@@ -20,7 +20,7 @@ final class MariaDbServer {
               --innodb-flush-log-at-trx-commit=0 --skip-name-resolve
             mariadb-install-db "$@" --skip-test-db || exit
             mariadbd "$@" --bind-address=127.0.0.1 --port="$PORT" --socket="$PWD/socket" --init-file="$PWD/init.sql" \\
-              --default-time-zone=+03:00 --log-warnings=1 &
+              --default-time-zone=+03:00 --log-warnings=1 --max-allowed-packet=1M &
             exec >/dev/null 2>&1
             read -r _
             kill -KILL $!; wait; rm -rf "$PWD"
@@ -34,6 +34,14 @@ final class MariaDbServer {
             INSERT INTO mysql.time_zone_transition VALUES (1, 1585443600, 1), (1, 1603587600, 0);
             """;
 
+    static final String ADMIN = "admin";
+
+    private static final String USERS = """
+            CREATE DATABASE streams;
+            GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, DROP, ALTER, INDEX ON streams.* TO '%1$s'@'127.0.0.1' IDENTIFIED BY '%3$s';
+            GRANT ALL ON *.* TO '%2$s'@'127.0.0.1' IDENTIFIED BY '%3$s' WITH GRANT OPTION;
+            """;
+
     /** The parameters of a URL whose sessions have that zone. */
     static final String IN_BERLIN = "?forceConnectionTimeZoneToSession=false&sessionVariables=time_zone='Berlin'";
 
@@ -41,18 +49,14 @@ final class MariaDbServer {
 
     private MariaDbServer() {}
 
-    /** Returns the URL of a database on which the user has all privileges. The user has no global ones. */
+    /** Returns the URL of a database in which the user may create and change tables. The administrator has the same password. */
     static String start(String user, String password) throws IOException {
         assumeTrue(
                 Stream.of(System.getenv("PATH").split(File.pathSeparator))
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "mariadb-install-db"))),
                 "left out: install MariaDB's server to test with it");
         Path directory = Files.createTempDirectory("akkord-mariadb-");
-        Files.writeString(
-                directory.resolve("init.sql"),
-                ZONE
-                        + "CREATE DATABASE streams;\nGRANT ALL ON streams.* TO '%s'@'127.0.0.1' IDENTIFIED BY '%s';\n"
-                                .formatted(user, password));
+        Files.writeString(directory.resolve("init.sql"), ZONE + USERS.formatted(user, ADMIN, password));
         String port = FreePorts.choose(1).get(0).toString();
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", SCRIPT).directory(directory.toFile());
         builder.environment().put("PORT", port);

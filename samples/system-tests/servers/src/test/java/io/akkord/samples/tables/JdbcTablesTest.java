@@ -8,6 +8,7 @@ import io.akkord.Akkord;
 import io.akkord.api.Session;
 import io.akkord.cluster.postgres.PostgresServer;
 import io.akkord.cluster.postgres.SharedServer;
+import io.akkord.samples.clicks.TestDatabase;
 import io.akkord.table.Row;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
@@ -41,11 +42,13 @@ class JdbcTablesTest {
 
     private static PostgresServer server;
     private static Session akkord;
+    private static String url;
     private static JdbcOptions login;
 
     @BeforeAll
     static void start() throws IOException {
         server = SharedServer.get();
+        url = TestDatabase.pooled(server.access().url());
         akkord = Akkord.local(directory.resolve("journal"));
         login = loginBy("right-password", server.access().password());
     }
@@ -156,7 +159,7 @@ class JdbcTablesTest {
 
     @Test
     void errorsOfTheDatabaseAndOfOptionsSayWhatIsWrong() {
-        assertRefused("SELECT * FROM missing", login, server.access().url(), "\"missing\" does not exist");
+        assertRefused("SELECT * FROM missing", login, url, "\"missing\" does not exist");
         assertRefused("SELECT 1 / (3000 - i) FROM generate_series(1, 5000) i", login, "division by zero");
         assertRefused("SELECT lo_create(0)", login, "read-only transaction");
         assertRefused("SELECT 'a' AS s", login.splitBy("s", 2), "split_by", "numbers, dates or timestamps");
@@ -177,7 +180,7 @@ class JdbcTablesTest {
         assertThat(traceOf(() -> read("SELECT 1", wrong)))
                 .contains("authentication failed")
                 .doesNotContain("sesame");
-        assertThat(traceOf(() -> Tables.in(akkord).jdbc(server.access().url() + "?password=" + password, "SELECT 1")))
+        assertThat(traceOf(() -> Tables.in(akkord).jdbc(url + "?password=" + password, "SELECT 1")))
                 .contains("passwordVariable")
                 .doesNotContain(password);
         assertThat(journalHas("right-password")).isTrue();
@@ -192,7 +195,7 @@ class JdbcTablesTest {
     }
 
     private static Table read(String query, JdbcOptions options) {
-        return Tables.in(akkord).jdbc(server.access().url(), query, options);
+        return Tables.in(akkord).jdbc(url, query, options);
     }
 
     private static void assertRefused(String query, JdbcOptions options, String... words) {

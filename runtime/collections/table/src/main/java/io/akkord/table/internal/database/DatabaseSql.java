@@ -1,12 +1,15 @@
 package io.akkord.table.internal.database;
 
+import io.akkord.database.Dialect;
+import io.akkord.database.Identifiers;
+import io.akkord.database.Publications;
+import io.akkord.database.SqlFailure;
+import io.akkord.database.Statements;
 import io.akkord.table.internal.jdbc.Batches;
-import io.akkord.table.internal.jdbc.Dialect;
-import io.akkord.table.internal.jdbc.Identifiers;
-import io.akkord.table.internal.jdbc.Statements;
 import io.akkord.table.internal.jdbc.TargetColumn;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +35,19 @@ record DatabaseSql(Connection connection, Dialect dialect) {
 
     /** Returns the first column of a query. */
     List<String> texts(String sql, Object... values) throws SQLException {
-        return Statements.query(connection, sql, 0, Statements.eachRow(row -> row.getString(1)), values);
+        return Statements.texts(connection, sql, values);
+    }
+
+    /** Returns the first column of a query whose parameters are the schema and the name of a table. */
+    List<String> textsAbout(String table, String sql) throws SQLException {
+        return texts(sql, schemaOf(table), Identifiers.parts(table).getLast());
+    }
+
+    /** Adds up the second column of a query. */
+    long sum(String sql) throws SQLException {
+        return Statements.query(connection, sql, 0, Statements.eachRow(row -> row.getLong(2))).stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     List<String> quoted(List<String> names) throws SQLException {
@@ -73,38 +88,47 @@ record DatabaseSql(Connection connection, Dialect dialect) {
         return (isPostgres() ? texts(onSearchPath, table) : texts("SELECT DATABASE()")).get(0);
     }
 
-    /** Lists tables of the connection's own schema. */
-    List<String> tablesStartingWith(String prefix) throws SQLException {
-        return texts(
-                "SELECT table_name FROM information_schema.tables WHERE table_name LIKE ? AND table_schema = "
-                        + (isPostgres() ? "current_schema()" : "DATABASE()"),
-                prefix + "%");
+    /** Lists tables of a schema, by default of the connection's own. */
+    List<String> tablesStartingWith(String prefix, Optional<String> schema) throws SQLException {
+        String query = "SELECT table_name FROM information_schema.tables WHERE table_name LIKE ? AND table_schema = ";
+        return schema.isPresent()
+                ? texts(query + "?", prefix + "%", schema.get())
+                : texts(query + (isPostgres() ? "current_schema()" : "DATABASE()"), prefix + "%");
     }
 
     /** Returns the engine of a table whose changes a rollback would not undo. */
     Optional<String> engineWithoutTransactions(String table) throws SQLException {
         String sql = "SELECT t.engine FROM information_schema.tables t JOIN information_schema.engines e"
                 + " ON e.engine = t.engine WHERE t.table_schema = ? AND t.table_name = ? AND e.transactions <> 'YES'";
-        return isPostgres()
-                ? Optional.empty()
-                : texts(sql, schemaOf(table), lastPart(table)).stream().findFirst();
+        return isPostgres() ? Optional.empty() : textsAbout(table, sql).stream().findFirst();
     }
 
-    /** Returns the other tables whose rows a foreign key deletes or changes when rows of this table are deleted. */
-    List<String> tablesFollowingDeletes(String table) throws SQLException {
-        return isPostgres()
-                ? texts(
-                        "SELECT DISTINCT conrelid::regclass::text FROM pg_constraint WHERE confrelid = to_regclass(?)"
-                                + " AND conrelid <> confrelid AND confdeltype IN ('c', 'n', 'd')",
-                        table)
-                : texts(
-                        "SELECT DISTINCT table_name FROM information_schema.referential_constraints"
-                                + " WHERE unique_constraint_schema = ? AND referenced_table_name = ?"
-                                + " AND NOT (table_name = referenced_table_name"
-                                + " AND constraint_schema = unique_constraint_schema)"
-                                + " AND delete_rule IN ('CASCADE', 'SET NULL', 'SET DEFAULT')",
-                        schemaOf(table),
-                        lastPart(table));
+    /** Runs a statement that gives a table its name. If another writer was faster, the next attempt finds that table. */
+    void create(String table, String statement) throws SQLException {
+        try {
+            if (isPostgres()) {
+                Publications.createUnlessSubscribed(connection, statement, "and append to them, with: " + statement);
+            } else {
+                update(statement);
+            }
+        } catch (SQLException e) {
+            if (SqlFailure.isDuplicate(e)) {
+                throw new SQLTransientException("another writer has just created the table " + table);
+            }
+            throw e;
+        }
+    }
+
+    /** Leaves a table of PostgreSQL to its owner. Row security without a policy also holds against later grants. */
+    void makePrivate(String table) throws SQLException {
+        List<String> grantees = texts(
+                "SELECT DISTINCT CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END"
+                        + " FROM pg_class, aclexplode(relacl) WHERE oid = ?::regclass AND grantee <> relowner",
+                table);
+        if (!grantees.isEmpty()) {
+            update("REVOKE ALL ON " + table + " FROM " + String.join(", ", grantees));
+        }
+        update("ALTER TABLE " + table + " ENABLE ROW LEVEL SECURITY");
     }
 
     /** The transaction of a frozen worker may hold a table, which a later write then drops. */
@@ -116,16 +140,10 @@ record DatabaseSql(Connection connection, Dialect dialect) {
         try {
             update("DROP TABLE IF EXISTS " + String.join(", ", tables));
         } catch (SQLException e) {
-            boolean isLocked = isPostgres() ? "55P03".equals(e.getSQLState()) : e.getErrorCode() == 1205;
-            if (!isLocked) {
+            if (SqlFailure.of(e) != SqlFailure.CONFLICT) {
                 throw e;
             }
             connection.rollback();
         }
-    }
-
-    private static String lastPart(String table) {
-        List<String> parts = Identifiers.parts(table);
-        return parts.get(parts.size() - 1);
     }
 }

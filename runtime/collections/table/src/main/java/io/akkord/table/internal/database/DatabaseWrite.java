@@ -1,7 +1,9 @@
 package io.akkord.table.internal.database;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
 import io.akkord.api.internal.Surroundings;
+import io.akkord.database.Connections.Use;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.write.WriteOptions.Mode;
 import java.io.IOException;
@@ -13,8 +15,14 @@ import java.util.Optional;
  * @param id consists of 32 hexadecimal digits, and belongs to no other write
  * @param existed whether the table existed when the write began
  * @param version counts the writes that had been committed to the table when this one began
+ * @param workingSchema holds the working tables if the connection's own schema does not
  */
-public record DatabaseWrite(TargetTable destination, String id, boolean existed, long version) {
+public record DatabaseWrite(
+        TargetTable destination,
+        String id,
+        boolean existed,
+        long version,
+        @Added Optional<String> workingSchema) {
 
     /** Returns the impure task that begins a write. Its result must be recorded before anything is staged. */
     public static Task<DatabaseWrite> beginning(TargetTable destination) {
@@ -29,12 +37,19 @@ public record DatabaseWrite(TargetTable destination, String id, boolean existed,
             DatabaseWrite write = database.change("beginning a write", sql -> {
                 long version = new TableVersion(sql, destination.table()).current();
                 return new DatabaseWrite(
-                        destination, id, sql.columnsOf(destination.table()).isPresent(), version);
+                        destination,
+                        id,
+                        sql.columnsOf(destination.table()).isPresent(),
+                        version,
+                        WriteState.schemaFor(sql, destination.table(), id));
             });
             if (write.existed && destination.mode() == Mode.CREATE) {
                 throw write.exists();
             }
-            WriteState.removeLeftovers(database);
+            WriteState.removeLeftovers(database, Optional.empty());
+            if (write.workingSchema.isPresent()) {
+                WriteState.removeLeftovers(database, write.workingSchema);
+            }
             return write;
         }
     }
@@ -52,7 +67,7 @@ public record DatabaseWrite(TargetTable destination, String id, boolean existed,
      * @throws TableException if the database refuses the question, which leaves the answer unknown too
      */
     public Optional<Long> settle() throws IOException {
-        try (Transactions database = Transactions.open(destination.database(), Transactions.COMMIT_LIMIT)) {
+        try (Transactions database = Transactions.open(destination.database(), Use.LONG_WRITE)) {
             return state().settle(database);
         }
     }
@@ -67,7 +82,7 @@ public record DatabaseWrite(TargetTable destination, String id, boolean existed,
     }
 
     WriteState state() {
-        return new WriteState(id);
+        return new WriteState(id, workingSchema);
     }
 
     TableException exists() {

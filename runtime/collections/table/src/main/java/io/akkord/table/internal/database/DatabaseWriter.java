@@ -5,11 +5,11 @@ import io.akkord.api.Operation0;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
+import io.akkord.database.Identifiers;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Rows;
 import io.akkord.table.engine.Sink;
 import io.akkord.table.format.JdbcOptions;
-import io.akkord.table.internal.jdbc.Identifiers;
 import io.akkord.table.internal.job.Commit;
 import io.akkord.table.internal.job.Destination;
 import io.akkord.table.internal.job.Job;
@@ -29,6 +29,7 @@ import java.util.function.Function;
 
 /** Builds and runs the graphs of a {@link DatabaseWrite}, on the client. */
 public record DatabaseWriter(TargetTable destination) implements Destination<DatabaseWrite, Long> {
+    private static final int MAX_ATTEMPTS = 5;
 
     /** Stages each partition in a task of its own, so that an outage of the database does not repeat the query. */
     public record Committed(DatabaseWrite write, List<Column> columns, String zone) implements Output<Partition, Long> {
@@ -114,6 +115,11 @@ public record DatabaseWriter(TargetTable destination) implements Destination<Dat
     @Override
     public boolean owns(String location) {
         return false;
+    }
+
+    @Override
+    public boolean startsAgainAfter(TableException failure, int failures) {
+        return failures < MAX_ATTEMPTS && String.valueOf(failure.getMessage()).contains(Publication.LOST_ROWS);
     }
 
     private static void requireSupport(Runner runner) {

@@ -1,6 +1,6 @@
 package io.akkord.table.internal.database;
 
-import io.akkord.table.internal.jdbc.Dialect;
+import io.akkord.database.Dialect;
 import io.akkord.table.internal.jdbc.TargetColumn;
 import io.akkord.table.schema.Interval;
 import io.akkord.table.value.TimesOfTexts;
@@ -15,7 +15,6 @@ import java.time.OffsetTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoField;
 import java.util.Set;
 
 /**
@@ -45,24 +44,19 @@ record ExactTimes(TargetColumn column, String type, ZoneId zone, boolean isUtc) 
     }
 
     private Object interval(Object value) throws SQLException {
-        if (value instanceof Interval interval) {
-            requireDigits(interval.time().toNanosPart(), value);
-            return interval.toString();
-        }
-        return require(value instanceof String, value);
+        column.requireExactElements(require(value instanceof Interval || value instanceof String, value));
+        return value.toString();
     }
 
     private Object timeOfDay(Object value) throws SQLException {
         if (type.equals("timetz")) {
-            if (value instanceof OffsetTime time) {
-                requireDigits(time.get(ChronoField.NANO_OF_SECOND), value);
-            }
-            return require(value instanceof OffsetTime || value instanceof String, value.toString());
+            column.requireExactElements(require(value instanceof OffsetTime || value instanceof String, value));
+            return value.toString();
         }
         LocalTime time = value instanceof String text
                 ? LocalTime.parse(text.strip())
                 : (LocalTime) require(value instanceof LocalTime, value);
-        requireDigits(time.get(ChronoField.NANO_OF_SECOND), value);
+        column.requireExactElements(time);
         return DateTimeFormatter.ISO_LOCAL_TIME.format(time);
     }
 
@@ -73,13 +67,10 @@ record ExactTimes(TargetColumn column, String type, ZoneId zone, boolean isUtc) 
                         ? date.atStartOfDay()
                         : (LocalDateTime) require(value instanceof LocalDateTime, value);
         require(isPostgres() ? local.getYear() >= FIRST_YEAR : local.getYear() >= 1 && local.getYear() <= 9999, value);
+        column.requireExactElements(local);
         if (type.equals("date")) {
-            if (!local.toLocalTime().equals(LocalTime.MIDNIGHT)) {
-                throw column.rounded(value);
-            }
             return local.toLocalDate();
         }
-        requireDigits(local.get(ChronoField.NANO_OF_SECOND), value);
         if (column.hidesInstants() && isUtc != (value instanceof Instant)) {
             throw new SQLDataException("the TIMESTAMP column " + column.name() + " cannot tell the time zone of "
                     + value + "; cast all values for such columns to TIMESTAMPTZ");
@@ -94,12 +85,6 @@ record ExactTimes(TargetColumn column, String type, ZoneId zone, boolean isUtc) 
         return isPostgres()
                 ? instant.atOffset(ZoneOffset.UTC)
                 : DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(instant.atOffset(ZoneOffset.UTC));
-    }
-
-    private void requireDigits(int nanos, Object value) throws SQLException {
-        if (nanos % (int) Math.pow(10, 9 - Math.min(column.scale(), 6)) != 0) {
-            throw column.rounded(value);
-        }
     }
 
     private boolean isPostgres() {

@@ -1,12 +1,12 @@
 package io.akkord.table.internal.database;
 
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.database.Dialect;
 import io.akkord.formats.json.JsonText;
-import io.akkord.table.internal.jdbc.Dialect;
+import io.akkord.table.internal.jdbc.ScalarType.Kind;
 import io.akkord.table.internal.jdbc.TargetColumn;
 import io.akkord.table.schema.Interval;
 import java.math.BigDecimal;
-import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
@@ -15,10 +15,8 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,28 +24,6 @@ import org.jspecify.annotations.Nullable;
  * error. The database itself refuses a number that is out of range, and parses the texts of its other types.
  */
 final class ExactValues {
-    /** MariaDB reports this scale for a FLOAT or DOUBLE that declares none. */
-    private static final int NO_SCALE = 31;
-
-    private enum Kind {
-        WHOLE("(tiny|small|medium|big)?(int|serial)[248]?|integer|year"),
-        DECIMAL("numeric|decimal"),
-        MONEY("money"),
-        FLOAT("float4?"),
-        DOUBLE("float8|double"),
-        BOOLEAN("bool(ean)?"),
-        TIME("date|time(tz)?|datetime|timestamp(tz)?|interval"),
-        TEXT("(bp|var)?char|(tiny|medium|long)?text"),
-        BYTES("bytea|(var)?binary|(tiny|medium|long)?blob"),
-        OTHER(".*");
-
-        private final String names;
-
-        Kind(String names) {
-            this.names = names;
-        }
-    }
-
     private final TargetColumn column;
     private final boolean isPostgres;
     private final String type;
@@ -58,17 +34,12 @@ final class ExactValues {
     ExactValues(TargetColumn column, ZoneId zone, boolean isUtc) {
         this.column = column;
         this.isPostgres = column.dialect() == Dialect.POSTGRESQL;
-        // PostgreSQL names an array after its elements, with a leading underscore.
-        String name = column.typeName().toLowerCase(Locale.ROOT).replaceAll("^_| unsigned$", "");
-        this.type = name;
-        this.kind = Stream.of(Kind.values())
-                .filter(each -> name.matches(each.names))
-                .findFirst()
-                .orElse(Kind.OTHER);
-        this.times = new ExactTimes(column, name, zone, isUtc);
+        this.type = column.scalar().isField() ? "" : column.scalar().name();
+        this.kind = column.kind();
+        this.times = new ExactTimes(column, type, zone, isUtc);
     }
 
-    /** Returns a value that {@link TargetColumn#bind} accepts. */
+    /** Returns a value that {@link TargetColumn#parameter} accepts. */
     @Nullable
     Object of(@Nullable Object value) throws SQLException {
         if (value == null) {
@@ -80,82 +51,67 @@ final class ExactValues {
             }
             return elements;
         } else if (column.type() == Types.ARRAY && value instanceof String text && text.startsWith("{")) {
-            // This is how arrays are read. The database parses the text, and would round to a declared scale.
-            return hasModifier() ? refuse(value) : value;
+            // This is how arrays are read.
+            column.requireExact(text);
+            return text;
         }
         try {
             return scalar(value);
-        } catch (NumberFormatException | DateTimeException unfit) {
+        } catch (NumberFormatException | ArithmeticException | DateTimeException unfit) {
             return refuse(value);
         }
     }
 
-    private boolean hasModifier() {
-        return kind == Kind.DECIMAL
-                ? column.precision() > 0
-                : kind == Kind.TIME && column.scale() < 6 && !type.equals("date");
-    }
-
     private Object scalar(Object value) throws SQLException {
         return switch (kind) {
-            case WHOLE -> withScale(value, 0).toBigIntegerExact().toString();
-            case MONEY -> withScale(value, 2);
-            case DECIMAL ->
-                isInfinite(value)
-                        ? infinite(value)
-                        : column.precision() == 0 ? number(value) : withScale(value, scale());
+            case WHOLE ->
+                value instanceof Integer || value instanceof Long
+                        ? value.toString()
+                        : exactNumber(value).toBigIntegerExact().toString();
+            case MONEY -> withScale(exactNumber(value), 2);
+            case DECIMAL -> isInfinite(value) ? infinite(value) : decimal(exactNumber(value));
             case FLOAT, DOUBLE -> isInfinite(value) ? infinite(value) : floating(value);
             case BOOLEAN -> truth(value);
-            case TIME -> times.of(value);
-            case TEXT -> withinLength(text(value));
+            case DATE, TIME, TIMESTAMP, INTERVAL -> times.of(value);
+            case TEXT -> exactText(value);
             case BYTES ->
-                value instanceof byte[] || (value instanceof UUID && column.precision() == 16)
+                value instanceof byte[]
+                                || (value instanceof UUID && column.scalar().precision() == 16)
                         ? value
                         : text(value).getBytes(StandardCharsets.UTF_8);
             case OTHER -> other(value);
         };
     }
 
-    /** PostgreSQL's driver reports a negative scale as the unsigned number of eleven bits that the server stores. */
-    private int scale() {
-        return column.scale() > 1000 ? column.scale() - 2048 : column.scale();
+    private BigDecimal decimal(BigDecimal number) {
+        return column.scalar().precision() == 0
+                ? number
+                : withScale(number, column.scalar().scale());
     }
 
-    private BigDecimal withScale(Object value, int scale) throws SQLException {
-        BigDecimal number = number(value);
-        if (number.scale() > scale
-                && number.signum() != 0
-                && number.stripTrailingZeros().scale() > scale) {
-            throw column.rounded(value);
-        }
+    /** MariaDB warns of surplus zeros too. */
+    private static BigDecimal withScale(BigDecimal number, int scale) {
         return number.scale() > scale ? number.setScale(scale) : number;
     }
 
     /** A floating-point number counts as the decimal that is printed for it. */
-    private static BigDecimal number(Object value) {
-        if (value instanceof Boolean truth) {
-            return truth ? BigDecimal.ONE : BigDecimal.ZERO;
-        }
-        return value instanceof BigDecimal decimal
-                ? decimal
-                : new BigDecimal(value.toString().strip());
+    private BigDecimal exactNumber(Object value) throws SQLException {
+        BigDecimal number = switch (value) {
+            case Boolean truth -> truth ? BigDecimal.ONE : BigDecimal.ZERO;
+            case BigDecimal decimal -> decimal;
+            default -> new BigDecimal(value.toString().strip());
+        };
+        column.requireExactElements(value);
+        return number;
     }
 
-    /** A number fits if the column gives the same digits back. */
     private Object floating(Object value) throws SQLException {
-        boolean hasScale = !isPostgres && column.scale() < NO_SCALE;
-        if (value instanceof Double && kind == Kind.DOUBLE && !hasScale) {
+        if (value instanceof Double && kind == Kind.DOUBLE) {
+            column.requireExactElements(value);
             return value;
         }
-        BigDecimal number = (hasScale ? withScale(value, column.scale()) : number(value)).stripTrailingZeros();
-        double stored = kind == Kind.FLOAT ? number.floatValue() : number.doubleValue();
-        // The last zeros of an integer count as digits, and those of a printed floating-point number do not.
-        boolean isPrinted = value instanceof Double || value instanceof Float || value instanceof String;
-        MathContext digits = new MathContext(number.precision() - (isPrinted ? 0 : Math.min(0, number.scale())));
-        if (Double.isInfinite(stored) || new BigDecimal(stored).round(digits).compareTo(number) != 0) {
-            throw column.rounded(value);
-        }
-        return stored;
+        BigDecimal number = exactNumber(value);
+        return kind == Kind.FLOAT ? number.floatValue() : number.doubleValue();
     }
 
     private static boolean isInfinite(Object value) {
@@ -173,29 +129,26 @@ final class ExactValues {
         }
         return value instanceof Boolean || (isPostgres && value instanceof String)
                 ? value
-                : withScale(value, 0).toPlainString();
+                : exactNumber(value).toBigIntegerExact().toString();
     }
 
-    /** Both databases drop the spaces that exceed the length. */
-    private String withinLength(String text) throws SQLException {
-        boolean isLimited = type.equals("varchar") && column.precision() > 0;
-        if (isLimited && text.codePointCount(0, text.length()) > column.precision()) {
-            throw new SQLDataException("the column " + column.name() + " holds " + column.precision()
-                    + " characters, which is too few for '" + UnicodeText.truncate(text, 80)
-                    + "'; shorten the value, or change the type of the column");
-        }
+    private String exactText(Object value) throws SQLException {
+        String text = text(value);
+        column.requireExactElements(text);
         return text;
     }
 
     /** MariaDB would store the digits of a text in a BIT column, but the value of a number. */
     private Object other(Object value) throws SQLException {
         if (type.equals("bit") && (value instanceof Boolean || (!isPostgres && value instanceof Number))) {
-            return isPostgres ? number(value).toString() : withScale(value, 0);
+            return isPostgres ? exactNumber(value).toString() : withScale(exactNumber(value), 0);
         } else if (type.equals("bit") && !isPostgres && !(value instanceof byte[])) {
             return refuse(value);
         }
         boolean isForDriver = value instanceof byte[] ? !isPostgres : value instanceof Map && type.contains("hstore");
-        return isForDriver ? value : type.startsWith("json") && !(value instanceof String) ? json(value) : text(value);
+        return isForDriver
+                ? value
+                : type.startsWith("json") && !(value instanceof String) ? json(value) : exactText(value);
     }
 
     private String text(Object value) throws SQLException {

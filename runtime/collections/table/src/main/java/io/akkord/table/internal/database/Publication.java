@@ -6,7 +6,6 @@ import io.akkord.table.schema.TableException;
 import io.akkord.table.write.WriteOptions.Mode;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.sql.SQLTransientException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +13,9 @@ import java.util.stream.Collectors;
 
 /** Moves the staged rows of a write to its destination, so that readers see all of the change or none of it. */
 final class Publication {
+    /** Marks the failure after which a write can start again. */
+    static final String LOST_ROWS = "the database has lost staged rows";
+
     private final Staging staging;
     private final DatabaseWrite write;
     private final String table;
@@ -36,7 +38,9 @@ final class Publication {
         boolean exists = database.change("checking the staged rows", sql -> {
             write.state().keepOpen(sql);
             sql.connection().commit();
-            requireAllRows(sql);
+            if (sql.isPostgres()) {
+                sql.update("ANALYZE " + staging.table());
+            }
             requireDistinctKeys(sql);
             sql.connection().commit();
             return sql.columnsOf(table).isPresent();
@@ -61,14 +65,12 @@ final class Publication {
         }
     }
 
+    /** Behind a pooler, the server may crash unnoticed between two transactions, so the one that commits must ask. */
     private void requireAllRows(DatabaseSql sql) throws SQLException {
-        if (sql.isPostgres()) {
-            sql.update("ANALYZE " + staging.table());
-        }
         String found = sql.texts("SELECT count(*)" + fromStaged()).get(0);
         if (Long.parseLong(found) != rows) {
-            throw new SQLException("the staging table " + staging.table() + " holds " + found + " of " + rows
-                    + " rows, as if the database had lost commits; nothing was written, so run the job again");
+            throw new SQLException(LOST_ROWS + " in a crash or a failover, and has " + found + " of " + rows
+                    + "; nothing was written, so run the job again");
         }
     }
 
@@ -88,7 +90,10 @@ final class Publication {
     }
 
     private long change(DatabaseSql sql) throws SQLException {
+        Deletion deletion = new Deletion(sql, write);
+        boolean countsKeys = mode == Mode.OVERWRITE && deletion.probe();
         write.state().commit(sql, rows);
+        requireAllRows(sql);
         TableVersion version = new TableVersion(sql, table);
         if (mode != Mode.OVERWRITE) {
             version.advance();
@@ -106,19 +111,9 @@ final class Publication {
                     + ", which has no transactions; convert it with ALTER TABLE " + table + " ENGINE = InnoDB");
         }
         if (mode == Mode.OVERWRITE) {
-            deleteAll(sql);
+            deletion.run(countsKeys);
         }
         return mode == Mode.MERGE ? merge(sql) : sql.update(insertInto(sql, table));
-    }
-
-    /** TRUNCATE would show an empty table to some readers, and would end a transaction of MariaDB. */
-    private void deleteAll(DatabaseSql sql) throws SQLException {
-        List<String> others = sql.tablesFollowingDeletes(table);
-        if (!others.isEmpty()) {
-            throw new TableException("overwriting " + write.destination() + " would also delete or change rows of "
-                    + others + " through a foreign key; use merge(keys)");
-        }
-        sql.update("DELETE FROM " + table);
     }
 
     /** Unlike the databases' own upserts, these statements need no unique index, and never match by another one. */
@@ -135,8 +130,14 @@ final class Publication {
                             : "UPDATE " + table + " t JOIN " + staging.table() + " s ON " + matches + " SET "
                                     + Sql.list(rest, "t.%1$s = s.%1$s"::formatted) + " WHERE " + recorded);
         }
-        return sql.update(
-                insertInto(sql, table) + " AND NOT EXISTS (SELECT 1 FROM " + table + " t WHERE " + matches + ")");
+        String isNew = " AND NOT EXISTS (SELECT 1 FROM " + table + " t WHERE " + matches + ")";
+        // PostgreSQL refuses to insert into a key that is always generated, even if there is no row to insert.
+        if (sql.isPostgres()
+                && staging.columnsIn(sql, table).stream().anyMatch(TargetColumn::isGenerated)
+                && sql.texts("SELECT count(*)" + fromStaged() + isNew).contains("0")) {
+            return 0;
+        }
+        return sql.update(insertInto(sql, table) + isNew);
     }
 
     private long create(DatabaseSql sql, String name) throws SQLException {
@@ -146,34 +147,23 @@ final class Publication {
         }
         String definition = name + " (" + String.join(", ", parts) + ")";
         if (sql.isPostgres()) {
-            claimName(sql, "CREATE TABLE " + definition);
+            sql.create(table, "CREATE TABLE " + definition);
         } else {
             sql.update("CREATE TABLE IF NOT EXISTS " + definition);
             sql.update("DELETE FROM " + name);
         }
+        requireAllRows(sql);
         requireStagedTypes(sql, name);
         return sql.update(insertInto(sql, name));
     }
 
     private boolean rename(DatabaseSql sql) throws SQLException {
         WriteState state = write.state();
-        claimName(
-                sql,
+        sql.create(
+                table,
                 "RENAME TABLE " + state.newTable() + " TO " + table + ", " + staging.table() + " TO "
                         + state.doneTable());
         return true;
-    }
-
-    /** If another writer was faster, the next attempt finds its table. */
-    private void claimName(DatabaseSql sql, String statement) throws SQLException {
-        try {
-            sql.update(statement);
-        } catch (SQLException e) {
-            if (String.valueOf(e.getSQLState()).matches("42P07|42S01|23505")) {
-                throw new SQLTransientException("another writer has just created the table " + table);
-            }
-            throw e;
-        }
     }
 
     /** The values were checked against the types of the staging table, and other types might round them. */
@@ -181,9 +171,8 @@ final class Publication {
         List<TargetColumn> staged = staging.columnsIn(sql, staging.table());
         List<TargetColumn> present = staging.columnsIn(sql, name);
         for (int i = 0; i < staged.size(); i++) {
-            TargetColumn before = staged.get(i);
             TargetColumn now = present.get(i);
-            if (before.type() != now.type() || before.precision() != now.precision() || before.scale() != now.scale()) {
+            if (!now.roundsLike(staged.get(i))) {
                 throw new TableException("the column " + Sql.name(now.name()) + " of " + write.destination()
                         + " got another type during the write; run the job again");
             }

@@ -2,6 +2,7 @@ package io.akkord.table.internal.database;
 
 import io.akkord.api.internal.RowCount;
 import io.akkord.api.internal.Surroundings;
+import io.akkord.database.Connections.Use;
 import io.akkord.formats.name.NameMatching;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Rows;
@@ -11,6 +12,7 @@ import io.akkord.table.internal.jdbc.TargetColumn;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Names;
+import io.akkord.table.write.WriteOptions.Mode;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -21,6 +23,9 @@ import java.util.Optional;
  * The table in which the rows of a write wait for its commit. Its columns have the types of the destination. Each attempt of a
  * task marks its rows with a random number, and only the rows of recorded attempts are committed. Attempts that are repeated or
  * overlap therefore need no coordination.
+ *
+ * <p>In PostgreSQL the table is unlogged, which keeps it out of publications. A crash of the server empties it, and the write then
+ * starts again.
  *
  * @param columns are those of the query
  * @param names holds the destination's name for each column of the query
@@ -41,7 +46,12 @@ public record Staging(DatabaseWrite write, List<Column> columns, List<String> na
             Optional<List<TargetColumn>> existing = database.change("opening a write", sql -> {
                 write.state().keepOpen(sql);
                 sql.connection().commit();
-                return sql.columnsOf(write.destination().table());
+                Optional<List<TargetColumn>> found =
+                        sql.columnsOf(write.destination().table());
+                if (found.isPresent() && write.destination().mode() == Mode.OVERWRITE) {
+                    new Deletion(sql, write).requireNoKnownHazard();
+                }
+                return found;
             });
             List<String> names = existing.isPresent()
                     ? matchedNames(columns, existing.get(), write.destination())
@@ -66,7 +76,7 @@ public record Staging(DatabaseWrite write, List<Column> columns, List<String> na
         return List.copyOf(names);
     }
 
-    private long create(DatabaseSql sql, Optional<List<TargetColumn>> existing) throws SQLException {
+    private boolean create(DatabaseSql sql, Optional<List<TargetColumn>> existing) throws SQLException {
         List<String> parts = new ArrayList<>();
         if (existing.isEmpty()) {
             parts.addAll(new NewColumns(sql, columns, keys()).definitions());
@@ -78,14 +88,19 @@ public record Staging(DatabaseWrite write, List<Column> columns, List<String> na
             // MariaDB joins two tables without indexes in quadratic time.
             parts.add("INDEX (" + indexedKeys(sql, existing.orElse(List.of())) + ")");
         }
-        String create = "CREATE TABLE IF NOT EXISTS " + table()
+        String create = "CREATE " + (sql.isPostgres() ? "UNLOGGED " : "") + "TABLE IF NOT EXISTS " + table()
                 + (parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")");
-        return sql.update(
+        sql.create(
+                table(),
                 existing.isEmpty()
                         ? create
                         : create + " AS SELECT " + String.join(", ", sql.quoted(names))
                                 + (sql.isPostgres() ? ", 0::bigint AS " + ATTEMPT : "") + " FROM "
                                 + write.destination().table() + " WHERE 1 = 0");
+        if (sql.isPostgres()) {
+            sql.makePrivate(table());
+        }
+        return true;
     }
 
     private String indexedKeys(DatabaseSql sql, List<TargetColumn> existing) throws SQLException {
@@ -95,7 +110,8 @@ public record Staging(DatabaseWrite write, List<Column> columns, List<String> na
             boolean isLong = existing.stream()
                     .anyMatch(column -> column.name().equals(keys.get(i))
                             && column.typeName().matches("(?i).*(CHAR|TEXT|BINARY|BLOB)")
-                            && (column.precision() <= 0 || column.precision() > INDEXED_CHARACTERS));
+                            && (column.scalar().precision() <= 0
+                                    || column.scalar().precision() > INDEXED_CHARACTERS));
             return quoted.get(i) + (isLong ? "(" + INDEXED_CHARACTERS + ")" : "");
         });
     }
@@ -114,7 +130,7 @@ public record Staging(DatabaseWrite write, List<Column> columns, List<String> na
                 write.state().keepOpen(sql);
                 // The lock on the write's row would make the tasks take turns.
                 sql.connection().commit();
-                return new Inserts(sql, this, part.attempt()).copy(workspace, select);
+                return new Upload(sql, this, part.attempt()).run(workspace, select);
             });
         }
         RowCount.report(part.rows());
@@ -123,7 +139,7 @@ public record Staging(DatabaseWrite write, List<Column> columns, List<String> na
 
     /** Makes the parts visible in the destination unless an earlier attempt has, and returns the number of their rows. */
     public long commit(List<Part> parts) throws IOException {
-        try (Transactions database = Transactions.open(write.destination().database(), Transactions.COMMIT_LIMIT)) {
+        try (Transactions database = Transactions.open(write.destination().database(), Use.LONG_WRITE)) {
             try {
                 new Publication(this, parts).run(database);
             } catch (TableException refused) {

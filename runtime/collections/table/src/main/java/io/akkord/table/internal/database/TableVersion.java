@@ -1,6 +1,6 @@
 package io.akkord.table.internal.database;
 
-import io.akkord.table.internal.jdbc.Identifiers;
+import io.akkord.database.Identifiers;
 import io.akkord.table.value.Names;
 import java.sql.SQLException;
 import java.util.List;

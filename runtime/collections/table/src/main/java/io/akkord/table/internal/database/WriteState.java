@@ -1,5 +1,7 @@
 package io.akkord.table.internal.database;
 
+import io.akkord.database.SqlFailure;
+import io.akkord.database.Statements;
 import io.akkord.table.schema.TableException;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -17,25 +19,64 @@ import java.util.OptionalLong;
  *
  * <p>MariaDB cannot create a table within a transaction. There, the commit point of a write that creates its destination is one
  * statement that renames both the {@linkplain #newTable new table} and the staging table, and the row follows afterwards.
+ *
+ * @param schema holds the working tables if the connection's own schema does not
  */
-record WriteState(String id) {
+record WriteState(String id, Optional<String> schema) {
     /** A named job can resume for this long. */
     static final Duration IDLE_LIMIT = Duration.ofDays(7);
 
     private static final long ABANDONED = Long.MIN_VALUE;
     private static final String PREFIX = "akkord_";
 
+    /**
+     * MariaDB cannot take a table out of the privileges on its database. Those on the destination's database cover the destination
+     * anyway, so the working tables lie there if the user may manage tables in it.
+     */
+    static Optional<String> schemaFor(DatabaseSql sql, String destination, String id) throws SQLException {
+        if (sql.isPostgres() || sql.texts("SELECT DATABASE()").contains(sql.schemaOf(destination))) {
+            return Optional.empty();
+        }
+        WriteState beside = new WriteState(id, Optional.of(sql.schemaOf(destination)));
+        String absent = beside.stagingTable();
+        // The server checks the privileges of a statement before it looks for the table.
+        for (String trial : List.of(
+                "RENAME TABLE " + absent + " TO " + beside.doneTable(),
+                "SELECT * FROM " + absent,
+                "DELETE FROM " + absent)) {
+            try {
+                Statements.execute(sql.connection(), trial);
+            } catch (SQLException e) {
+                if (SqlFailure.of(e) != SqlFailure.PERMANENT) {
+                    throw e;
+                } else if (!sql.dialect().isMissingTable(e)) {
+                    return Optional.empty();
+                }
+            }
+        }
+        return beside.schema;
+    }
+
+    private String table(String role) {
+        return schema.map(name -> "`" + name.replace("`", "``") + "`.").orElse("") + PREFIX + role + "_" + id;
+    }
+
     String stagingTable() {
-        return PREFIX + "stage_" + id;
+        return table("stage");
     }
 
     String newTable() {
-        return PREFIX + "new_" + id;
+        return table("new");
     }
 
     /** The name of the staging table after the new table has become the destination. */
     String doneTable() {
-        return PREFIX + "done_" + id;
+        return table("done");
+    }
+
+    /** See {@link Deletion#probe}. */
+    String probeTable() {
+        return table("probe");
     }
 
     private String series() {
@@ -83,18 +124,19 @@ record WriteState(String id) {
             return sql.batches().numberOf(series()).orElseThrow();
         });
         database.change("dropping the working tables", sql -> {
-            sql.dropUnlessInUse(List.of(stagingTable(), newTable(), doneTable()));
+            sql.dropUnlessInUse(List.of(stagingTable(), newTable(), doneTable(), probeTable()));
             return true;
         });
         return number < 0 ? Optional.empty() : Optional.of(number);
     }
 
     /** Settles the writes that have ended without dropping their tables, and those that have been idle for too long. */
-    static void removeLeftovers(Transactions database) throws IOException {
-        List<String> tables = database.read("listing the staging tables", sql -> sql.tablesStartingWith(PREFIX));
+    static void removeLeftovers(Transactions database, Optional<String> schema) throws IOException {
+        List<String> tables =
+                database.read("listing the staging tables", sql -> sql.tablesStartingWith(PREFIX, schema));
         List<WriteState> writes = tables.stream()
-                .filter(table -> table.matches(PREFIX + "(stage|new|done)_[0-9a-f]{32}"))
-                .map(table -> new WriteState(table.substring(table.lastIndexOf('_') + 1)))
+                .filter(table -> table.matches(PREFIX + "(stage|new|done|probe)_[0-9a-f]{32}"))
+                .map(table -> new WriteState(table.substring(table.lastIndexOf('_') + 1), schema))
                 .distinct()
                 .toList();
         for (WriteState write : writes) {

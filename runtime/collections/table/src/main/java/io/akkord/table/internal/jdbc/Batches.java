@@ -1,5 +1,9 @@
 package io.akkord.table.internal.jdbc;
 
+import io.akkord.database.Dialect;
+import io.akkord.database.Publications;
+import io.akkord.database.SqlFailure;
+import io.akkord.database.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
@@ -20,21 +24,27 @@ public record Batches(Connection connection) {
             Optional<List<Long>> found = find(series);
             // The table is only created if it is missing, because that needs another privilege.
             if (found.isEmpty()) {
-                Statements.update(
-                        connection,
-                        Dialect.of(connection).createIfMissing(TABLE)
-                                + " (series VARCHAR(100) PRIMARY KEY, batch BIGINT NOT NULL)");
+                create();
             }
             if (found.orElse(List.of()).isEmpty()) {
                 Statements.update(connection, "INSERT INTO " + TABLE + " VALUES (?, ?)", series, number);
                 connection.commit();
             }
         } catch (SQLException e) {
-            // These states mean that the row, the table or its type exists.
-            if (String.valueOf(e.getSQLState()).matches("23...|42P07|42710")) {
+            if (SqlFailure.isDuplicate(e)) {
                 throw new SQLTransientException("another writer has started concurrently: " + e.getMessage());
             }
             throw e;
+        }
+    }
+
+    private void create() throws SQLException {
+        Dialect dialect = Dialect.of(connection);
+        String create = dialect.createIfMissing(TABLE) + " (series VARCHAR(100) PRIMARY KEY, batch BIGINT NOT NULL)";
+        if (dialect == Dialect.POSTGRESQL) {
+            Publications.createUnlessSubscribed(connection, create, "as this user, with: " + create);
+        } else {
+            Statements.update(connection, create);
         }
     }
 

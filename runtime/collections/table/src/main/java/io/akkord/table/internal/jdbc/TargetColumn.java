@@ -1,6 +1,10 @@
 package io.akkord.table.internal.jdbc;
 
+import io.akkord.api.internal.UnicodeText;
+import io.akkord.database.Dialect;
+import io.akkord.database.Statements;
 import io.akkord.formats.json.JsonText;
+import io.akkord.table.internal.jdbc.ScalarType.Kind;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +15,7 @@ import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -22,7 +27,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -38,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * A column of a table that is written, which converts values to its type.
  *
  * @param type is a constant of {@link Types}
+ * @param scalars are the types of the values in it, of which only a composite type has several
  * @param hidesInstants see {@link Dialect#hidesInstants}
  */
 public record TargetColumn(
@@ -45,35 +53,72 @@ public record TargetColumn(
         String name,
         int type,
         String typeName,
-        int precision,
-        int scale,
+        List<ScalarType> scalars,
         boolean isGenerated,
         boolean hidesInstants) {
 
     /** The type of SQL Server's driver for a timestamp with an offset. */
-    private static final int DATETIMEOFFSET = -155;
+    static final int DATETIMEOFFSET = -155;
 
-    private static final Set<Integer> WHOLE = Set.of(Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT);
+    private static final Set<Kind> EXACT = Set.of(Kind.WHOLE, Kind.DECIMAL, Kind.MONEY);
     private static final Set<Integer> BINARY = Set.of(Types.BINARY, Types.VARBINARY);
 
     public static List<TargetColumn> allOf(Connection connection, String table) throws SQLException {
         Dialect dialect = Dialect.of(connection);
-        return Statements.query(connection, "SELECT * FROM " + table + " WHERE 1 = 0", 0, none -> {
-            ResultSetMetaData all = none.getMetaData();
-            List<TargetColumn> columns = new ArrayList<>();
-            for (int i = 1; i <= all.getColumnCount(); i++) {
-                columns.add(new TargetColumn(
-                        dialect,
-                        all.getColumnName(i),
-                        all.getColumnType(i),
-                        all.getColumnTypeName(i),
-                        all.getPrecision(i),
-                        all.getScale(i),
-                        all.isAutoIncrement(i),
-                        dialect.hidesInstants(all, i)));
-            }
-            return columns;
-        });
+        List<TargetColumn> reported =
+                Statements.query(connection, "SELECT * FROM " + table + " WHERE 1 = 0", 0, none -> {
+                    ResultSetMetaData all = none.getMetaData();
+                    List<TargetColumn> columns = new ArrayList<>();
+                    for (int i = 1; i <= all.getColumnCount(); i++) {
+                        columns.add(new TargetColumn(
+                                dialect,
+                                all.getColumnName(i),
+                                all.getColumnType(i),
+                                all.getColumnTypeName(i),
+                                List.of(ScalarType.of(
+                                        dialect,
+                                        all.getColumnType(i),
+                                        all.getColumnTypeName(i),
+                                        all.getPrecision(i),
+                                        all.getScale(i))),
+                                all.isAutoIncrement(i),
+                                dialect.hidesInstants(all, i)));
+                    }
+                    return columns;
+                });
+        if (reported.stream().noneMatch(TargetColumn::hidesTypes)) {
+            return reported;
+        }
+        Map<String, List<ScalarType>> declared = ScalarType.inPostgres(connection, table);
+        return reported.stream()
+                .map(column ->
+                        column.hidesTypes() ? column.with(declared.getOrDefault(column.name, column.scalars)) : column)
+                .toList();
+    }
+
+    private boolean hidesTypes() {
+        return dialect == Dialect.POSTGRESQL && ScalarType.isHidden(type, typeName);
+    }
+
+    private TargetColumn with(List<ScalarType> declared) {
+        return new TargetColumn(dialect, name, type, typeName, List.copyOf(declared), isGenerated, hidesInstants);
+    }
+
+    /** Returns the type of the column or of its elements, or that of a field if they are composite. */
+    public ScalarType scalar() {
+        return scalars.getFirst();
+    }
+
+    /** Returns the kind of the column or of its elements. */
+    public Kind kind() {
+        return scalar().isField() ? Kind.OTHER : scalar().kind();
+    }
+
+    public boolean roundsLike(TargetColumn other) {
+        return type == other.type
+                && scalars.size() == other.scalars.size()
+                && IntStream.range(0, scalars.size())
+                        .allMatch(i -> scalars.get(i).hasLimitsOf(other.scalars.get(i)));
     }
 
     /** Returns what an optional holds, the name of a constant, an instant as a time in UTC, or else the value itself. */
@@ -94,35 +139,60 @@ public record TargetColumn(
         return value instanceof Enum<?> constant ? constant.name() : value;
     }
 
-    /** @param value is {@link #plain} */
-    public void bind(PreparedStatement statement, int index, @Nullable Object value) throws SQLException {
-        Object converted = value == null ? null : convert(value);
-        if (dialect == Dialect.POSTGRESQL && (converted == null || converted instanceof String)) {
+    /** Converts a {@link #plain} value for {@link #bind}. */
+    public @Nullable Object parameter(@Nullable Object value) {
+        return value == null ? null : convert(value);
+    }
+
+    public void bind(PreparedStatement statement, int index, @Nullable Object parameter) throws SQLException {
+        if (dialect == Dialect.POSTGRESQL && (parameter == null || parameter instanceof String)) {
             // The server parses a parameter without a type as it parses a literal for this column.
-            statement.setObject(index, converted, Types.OTHER);
-        } else if (converted == null) {
+            statement.setObject(index, parameter, Types.OTHER);
+        } else if (parameter == null) {
             statement.setNull(index, type);
         } else {
-            statement.setObject(index, converted);
+            statement.setObject(index, parameter);
         }
     }
 
-    /** Keys that the column would round could become equal, so that one row would replace another. */
-    public void requireExactKey(Object value) throws SQLException {
-        boolean isRounded = false;
-        if (value instanceof OffsetDateTime || value instanceof LocalDateTime) {
-            long nanos = ((Temporal) value).getLong(ChronoField.NANO_OF_DAY);
-            isRounded = type == Types.TIMESTAMP && scale < 6 && nanos % (long) Math.pow(10, 9 - scale) != 0;
-            isRounded |= type == Types.DATE && nanos != 0;
-        } else if (value instanceof BigDecimal number && (type == Types.NUMERIC || type == Types.DECIMAL)) {
-            isRounded = scale > 0 && number.stripTrailingZeros().scale() > scale;
+    /** Returns the text that PostgreSQL parses as this value. */
+    public String literal(Object value) {
+        return value instanceof String text ? text : isSequence(value) ? arrayLiteral(value) : text(value);
+    }
+
+    /** Refuses a {@link #plain} value that the database would round or cut without an error. */
+    public void requireExact(@Nullable Object value) throws SQLException {
+        if (type == Types.ARRAY && value instanceof String literal) {
+            requireExactLiteral(literal);
+        } else if (value != null) {
+            requireExactElements(value);
         }
-        if (isRounded && dialect != Dialect.SQLITE) {
+    }
+
+    /** Like {@link #requireExact}, but a text is one element of an array. */
+    public void requireExactElements(Object value) throws SQLException {
+        if (type == Types.ARRAY && isSequence(value)) {
+            for (Object element : elements(value).filter(Objects::nonNull).toList()) {
+                requireExactElements(element);
+            }
+        } else if (scalar().isField()) {
+            requireExactLiteral(value.toString());
+        } else if (!new Rounding(scalar()).keeps(value)) {
             throw rounded(value);
         }
     }
 
-    private Object convert(Object value) throws SQLException {
+    /** It is not known to which field a part of the text belongs, so each must fit all fields of its kind. */
+    private void requireExactLiteral(String literal) throws SQLException {
+        boolean hasTimes = scalars.stream().anyMatch(each -> each.kind() == Kind.TIME || each.kind() == Kind.TIMESTAMP);
+        for (ScalarType each : scalars) {
+            if (!(hasTimes && each.kind() == Kind.DATE) && !new Rounding(each).keepsAllIn(literal)) {
+                throw rounded(literal);
+            }
+        }
+    }
+
+    private Object convert(Object value) {
         boolean isPostgres = dialect == Dialect.POSTGRESQL;
         if (value instanceof String || value instanceof byte[]) {
             return value;
@@ -133,8 +203,11 @@ public record TargetColumn(
         } else if (dialect == Dialect.SQLITE) {
             // Its columns take values of any type as they are.
             return value;
-        } else if (value instanceof Number number && WHOLE.contains(type) && number.doubleValue() % 1 != 0) {
-            throw rounded(value);
+        } else if ((value instanceof Double || value instanceof Float)
+                && Double.isFinite(((Number) value).doubleValue())
+                && EXACT.contains(kind())) {
+            // PostgreSQL would cast it with only 15 digits.
+            return new BigDecimal(value.toString());
         } else if (value instanceof OffsetDateTime time && !isPostgres && takesLocalTimes()) {
             return time.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime();
         } else if (value instanceof LocalDateTime time && (isPostgres ? takesLocalTimes() : hasZone(type, typeName))) {
@@ -154,9 +227,10 @@ public record TargetColumn(
         return type == Types.TIMESTAMP_WITH_TIMEZONE || type == DATETIMEOFFSET || "timestamptz".equals(typeName);
     }
 
-    public SQLException rounded(Object value) {
-        return new SQLDataException("the column " + name + " of type " + typeName + " would round " + value
-                + "; round the value before it is written, or change the type of the column");
+    private SQLException rounded(Object value) {
+        return new SQLDataException("the column " + name + " of type " + typeName + " would round or cut "
+                + UnicodeText.truncate(value.toString(), 80)
+                + "; round or shorten the value before it is written, or change the type of the column");
     }
 
     private static boolean isSequence(Object value) {
@@ -184,11 +258,24 @@ public record TargetColumn(
 
     private String text(Object value) {
         if (value instanceof OffsetDateTime time) {
-            return time.toInstant().toString();
+            return withEra(time.withOffsetSameInstant(ZoneOffset.UTC));
+        } else if (value instanceof LocalDateTime || value instanceof LocalDate) {
+            return withEra((Temporal) value);
         } else if (value instanceof byte[] bytes) {
             return "\\x" + HexFormat.of().formatHex(bytes);
         }
         return isObject(value) ? json(value) : value.toString();
+    }
+
+    /** PostgreSQL knows neither a sign before a year nor the year zero. */
+    private static String withEra(Temporal time) {
+        String iso = time.toString();
+        int year = time.get(ChronoField.YEAR);
+        return year >= 1 && year <= 9999
+                ? iso
+                : String.format(Locale.ROOT, "%04d", time.get(ChronoField.YEAR_OF_ERA))
+                        + iso.substring(iso.indexOf('-', 1))
+                        + (year < 1 ? " BC" : "");
     }
 
     private static String json(Object value) {

@@ -1,8 +1,8 @@
 package io.akkord.table.source.jdbc;
 
+import io.akkord.database.Dialect;
+import io.akkord.database.Statements;
 import io.akkord.table.engine.Sql;
-import io.akkord.table.internal.jdbc.Dialect;
-import io.akkord.table.internal.jdbc.Statements;
 import io.akkord.table.internal.operand.DatabaseTexts;
 import io.akkord.table.schema.Column;
 import java.sql.Connection;

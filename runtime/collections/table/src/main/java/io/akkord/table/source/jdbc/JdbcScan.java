@@ -50,7 +50,7 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
             if (!selection.equals(Selection.ALL) || needed.size() < columns.size()) {
                 try (ResultSet none = statement.executeQuery(JdbcSource.withoutRows(query))) {
                     asPlanned(columns, JdbcColumn.of(none.getMetaData()));
-                    narrowed = new NarrowedQuery(connection.getMetaData(), none.getMetaData(), columns)
+                    narrowed = new NarrowedQuery(connection, none.getMetaData(), columns)
                             .of(query, needed, selection.firstRows() > 0 ? Filter.ALL : selection.filter());
                 }
             }

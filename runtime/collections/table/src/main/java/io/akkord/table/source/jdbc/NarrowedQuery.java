@@ -1,11 +1,12 @@
 package io.akkord.table.source.jdbc;
 
+import io.akkord.database.Dialect;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.internal.scan.Filter;
 import io.akkord.table.internal.scan.Value;
 import io.akkord.table.schema.Column;
 import java.math.BigDecimal;
-import java.sql.DatabaseMetaData;
+import java.sql.Connection;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -47,16 +48,16 @@ final class NarrowedQuery {
 
     private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
 
-    private final String product;
+    private final Dialect dialect;
     private final String quote;
     private final List<Column> columns;
 
     /** The database's own names of the types, for the columns that can be named in a query. */
     private final Map<Column, String> types = new HashMap<>();
 
-    NarrowedQuery(DatabaseMetaData database, ResultSetMetaData result, List<Column> columns) throws SQLException {
-        this.product = database.getDatabaseProductName();
-        this.quote = database.getIdentifierQuoteString().strip();
+    NarrowedQuery(Connection connection, ResultSetMetaData result, List<Column> columns) throws SQLException {
+        this.dialect = Dialect.of(connection);
+        this.quote = connection.getMetaData().getIdentifierQuoteString().strip();
         this.columns = columns;
         for (int i = 0; i < columns.size(); i++) {
             if (result.getColumnLabel(i + 1).equals(columns.get(i).name())) {
@@ -74,7 +75,7 @@ final class NarrowedQuery {
         }
         String items = needed.isEmpty() ? "1" : Sql.list(needed, i -> name(columns.get(i)));
         // A column of SQLite may hold values of any type.
-        String condition = product.equals("SQLite") ? TRUE : sql(filter);
+        String condition = dialect == Dialect.SQLITE ? TRUE : sql(filter);
         return Optional.of("SELECT " + items + " FROM (" + query + "\n) q WHERE " + condition);
     }
 
@@ -159,7 +160,7 @@ final class NarrowedQuery {
     }
 
     private boolean isPostgres() {
-        return product.equals("PostgreSQL");
+        return dialect == Dialect.POSTGRESQL;
     }
 
     private String name(Column column) {

@@ -1,6 +1,7 @@
 package io.akkord.table.source.jdbc;
 
-import io.akkord.table.internal.jdbc.Dialect;
+import io.akkord.database.Dialect;
+import io.akkord.database.Statements;
 import io.akkord.table.schema.Column;
 import io.akkord.table.source.GivenOptions;
 import java.math.BigDecimal;
@@ -29,8 +30,7 @@ public record Split(String column, int partitions) {
                 .findFirst()
                 .orElseThrow(() -> GivenOptions.wrong(
                         "split_by", column, "a column of numbers, dates or timestamps among " + columns));
-        String quote = connection.getMetaData().getIdentifierQuoteString().strip();
-        String name = quote + by.name().replace(quote, quote + quote) + quote;
+        String name = Statements.quote(connection, by.name());
         String from = " FROM (" + query + "\n) q";
         // Infinite times belong to the outer ranges.
         String finite =
