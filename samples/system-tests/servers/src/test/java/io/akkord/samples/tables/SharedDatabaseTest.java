@@ -171,7 +171,8 @@ public class SharedDatabaseTest {
     void stagedRowsArePrivateAndAreStagedAgainIfACrashLosesThem() throws Exception {
         String url = TestDatabase.createInPostgres("firm", """
                 CREATE ROLE analyst; ALTER DEFAULT PRIVILEGES FOR ROLE streamer GRANT SELECT ON TABLES TO analyst, PUBLIC;
-                CREATE TABLE salaries (id bigint); GRANT SELECT, INSERT ON salaries TO streamer""");
+                CREATE TABLE salaries (id bigint); GRANT SELECT, INSERT ON salaries TO streamer;
+                ALTER DATABASE firm SET synchronous_commit = on""");
         items(akkord, 0).append().jdbc(url, "salaries", POSTGRESQL.login());
         FutureTask<Long> write =
                 new FutureTask<>(() -> items(akkord, 3).append().jdbc(url, "salaries", POSTGRESQL.login()));
