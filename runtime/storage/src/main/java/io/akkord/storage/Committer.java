@@ -1,6 +1,7 @@
 package io.akkord.storage;
 
 import io.akkord.storage.OutputFolder.Part;
+import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Store;
 import java.io.IOException;
@@ -56,5 +57,17 @@ interface Committer {
                 target.toString(),
                 null,
                 "the part " + part.name() + " disappeared before its commit; all workers must see the same directory");
+    }
+
+    /** Fails unless a file has the size with which its part was written. */
+    static void requireComplete(Location target, Part part, Entry file) throws IOException {
+        long size = part.size().orElse(file.size());
+        if (file.size() != size) {
+            throw new FileSystemException(
+                    target.toString(),
+                    null,
+                    "the part " + part.name() + " has " + file.size() + " bytes instead of " + size
+                            + ", so nothing was committed; check the store, and run the job again");
+        }
     }
 }

@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * commit, and that therefore can no longer succeed.
  *
  * <p>Other programs ignore the manifest. Tasks therefore stage their parts under hidden names, and the commit begins by copying
- * them to their visible ones.
+ * them to their visible ones. The manifest is replaced only after a listing has shown each copy with its full size.
  */
 record ManifestCommitter(FlatStore store, Location target, OutputFolder output) implements Committer {
     @Override
@@ -132,11 +132,10 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
         requireFree();
         Set<String> doomed = current.map(Manifest::doomed).orElse(Set.of());
         Map<String, Entry> files = filesOfBase(current);
-        if (copyStaged(parts, files, without(files.keySet(), doomed))) {
+        if (copyStaged(parts, without(files, doomed))) {
             files = filesOfBase(current);
         }
-        Set<String> usable = without(files.keySet(), doomed);
-        requireAll(parts, part -> usable.contains(Manifest.tagged(target, part)));
+        requireAll(parts, Manifest::tagged, without(files, doomed));
         Set<String> names =
                 parts.stream().map(part -> Manifest.tagged(target, part)).collect(Collectors.toSet());
         List<String> earlier = current.stream()
@@ -156,11 +155,10 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
     }
 
     /** Returns whether any part still had to be copied. Nothing is copied if one is missing. */
-    private boolean copyStaged(List<Part> parts, Map<String, Entry> files, Set<String> usable) throws IOException {
-        List<Part> staged = parts.stream()
-                .filter(part -> !usable.contains(Manifest.tagged(target, part)))
-                .toList();
-        requireAll(staged, part -> usable.contains(Manifest.staged(target, part)));
+    private boolean copyStaged(List<Part> parts, Map<String, Entry> files) throws IOException {
+        List<Part> staged =
+                parts.stream().filter(part -> !isCopied(part, files)).toList();
+        requireAll(staged, Manifest::staged, files);
         Concurrently.map(staged, part -> {
             try {
                 store.copy(
@@ -173,6 +171,13 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
             }
         });
         return !staged.isEmpty();
+    }
+
+    /** An earlier attempt may have left a copy that is still pending, or has failed. */
+    private boolean isCopied(Part part, Map<String, Entry> files) {
+        Entry copy = files.get(Manifest.tagged(target, part));
+        Entry staged = files.get(Manifest.staged(target, part));
+        return copy != null && (staged == null || staged.size() == copy.size());
     }
 
     /** Does nothing after a later commit, which has taken over the remaining files. */
@@ -226,11 +231,14 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
         return false;
     }
 
-    private void requireAll(List<Part> parts, Predicate<Part> exists) throws IOException {
+    private void requireAll(List<Part> parts, BiFunction<Location, Part, String> naming, Map<String, Entry> files)
+            throws IOException {
         for (Part part : parts) {
-            if (!exists.test(part)) {
+            Entry file = files.get(naming.apply(target, part));
+            if (file == null) {
                 throw version().conflictsWith(output.id()) ? Committer.conflict(target) : Committer.lost(target, part);
             }
+            Committer.requireComplete(target, part, file);
         }
     }
 
@@ -291,5 +299,11 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
 
     private static Set<String> without(Set<String> all, Set<String> some) {
         return all.stream().filter(path -> !some.contains(path)).collect(Collectors.toSet());
+    }
+
+    private static Map<String, Entry> without(Map<String, Entry> files, Set<String> paths) {
+        Map<String, Entry> rest = new HashMap<>(files);
+        rest.keySet().removeAll(paths);
+        return rest;
     }
 }

@@ -1,6 +1,7 @@
 package io.akkord.storage;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.LocalStore;
@@ -8,12 +9,16 @@ import io.akkord.storage.store.Location;
 import io.akkord.storage.store.RenamingStore;
 import io.akkord.storage.store.Store;
 import io.akkord.storage.web.WebStore;
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Coordinates tasks that write the files of one directory, so that Akkord's readers see either the complete output or
@@ -43,8 +48,14 @@ public record OutputFolder(String url, boolean overwrite, String id) {
      *
      * @param name the file's path relative to the directory
      * @param attempt the ID that distinguishes this attempt from other attempts to write the file
+     * @param size the number of bytes that were written, which the commit checks
      */
-    public record Part(String name, String attempt) {
+    public record Part(String name, String attempt, @Added Optional<Long> size) {
+
+        /** Identifies a part whose size is unknown. */
+        public Part(String name, String attempt) {
+            this(name, attempt, Optional.empty());
+        }
 
         /** Checks that the name is a relative path without hidden segments and that the attempt ID is well-formed. */
         public Part {
@@ -101,8 +112,25 @@ public record OutputFolder(String url, boolean overwrite, String id) {
      */
     public Part write(String name, Storage.Content content) throws IOException {
         Part part = new Part(name, unique());
-        committer().write(part, content::writeTo);
-        return part;
+        AtomicLong size = new AtomicLong();
+        committer().write(part, out -> content.writeTo(counting(out, size)));
+        return new Part(name, part.attempt(), Optional.of(size.get()));
+    }
+
+    private static OutputStream counting(OutputStream target, AtomicLong size) {
+        return new FilterOutputStream(target) {
+            @Override
+            public void write(int value) throws IOException {
+                out.write(value);
+                size.incrementAndGet();
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                out.write(bytes, offset, length);
+                size.addAndGet(length);
+            }
+        };
     }
 
     /**
@@ -110,7 +138,8 @@ public record OutputFolder(String url, boolean overwrite, String id) {
      * idempotent.
      *
      * @throws IllegalArgumentException if two parts have the same name
-     * @throws java.nio.file.FileSystemException if another writer has changed the directory since it was opened
+     * @throws java.nio.file.FileSystemException if another writer has changed the directory since it was opened,
+     *     or a part is missing or incomplete; the previous contents then remain
      */
     public static List<StoredFile> publish(OutputFolder folder, List<List<Part>> written) throws IOException {
         Map<String, Part> parts = new TreeMap<>();

@@ -19,6 +19,7 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -165,11 +166,12 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
         for (Part part : parts) {
             Location tried = beside(TRIES).resolve(part.attempt());
             Location named = fresh.resolve(spelled.apply(part.name()));
-            if (exists(tried)) {
+            Optional<Entry> waiting = store.stat(tried);
+            Optional<Entry> file = waiting.isPresent() ? waiting : store.stat(named);
+            Committer.requireComplete(target, part, file.orElseThrow(() -> Committer.lost(target, part)));
+            if (waiting.isPresent()) {
                 store.makeFolders(named.parent());
                 store.rename(tried, named);
-            } else if (!exists(named)) {
-                throw Committer.lost(target, part);
             }
         }
         FolderPermissions.copy(store, target, fresh);

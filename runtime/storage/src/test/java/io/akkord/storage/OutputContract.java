@@ -427,4 +427,21 @@ abstract class OutputContract extends StoreContract {
         folder.committer(observed(storage.store(target), "write|copy|rename|replace|delete.*", beforeChange), target)
                 .commit(parts);
     }
+
+    @Test
+    void aPartOfAnotherSizeIsNotCommittedAndTheOldContentStays() throws IOException {
+        overwrite("/out", "old");
+        OutputFolder folder = OutputFolder.open(root + "/out", true);
+        Part part = folder.write("a.csv", of("new rows"));
+        Storage storage = Storage.unguarded();
+        for (StoredFile file : storage.files(root, Integer.MAX_VALUE)) {
+            if (file.name().endsWith(part.attempt())) {
+                storage.write(file.url(), of("new"));
+            }
+        }
+
+        assertThatThrownBy(() -> OutputFolder.publish(folder, List.of(List.of(part))))
+                .hasMessageContaining("a.csv has 3 bytes instead of 8");
+        assertThat(contents("/out")).containsExactly("old");
+    }
 }

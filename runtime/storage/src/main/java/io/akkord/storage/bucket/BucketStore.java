@@ -33,9 +33,6 @@ public final class BucketStore implements FlatStore {
     /** OpenDAL takes a condition only with all bytes at once. */
     private static final int MOST_CONDITIONAL_BYTES = 256 << 20;
 
-    /** S3 copies no more in one request. */
-    private static final long MOST_COPIED_BYTES = 5_000_000_000L;
-
     private static final int FIRST_BLOCK_BYTES = 1 << 20;
     private static final int BLOCK_BYTES = 8 << 20;
 
@@ -204,9 +201,7 @@ public final class BucketStore implements FlatStore {
 
     @Override
     public void copy(Entry file, Location to) throws IOException {
-        if (file.size() <= MOST_COPIED_BYTES) {
-            retries.write("copying a part to", to, () -> bucket.copy(file, to));
-        } else {
+        if (!new Copies(bucket, retries).copy(file, to)) {
             write(to, out -> open(file, 0, file.size()).transferTo(out), true);
         }
     }

@@ -10,9 +10,6 @@ public interface FlatStore extends Store {
     /** Returns the object with exactly this key, in one request. */
     Optional<Entry> file(Location location) throws IOException;
 
-    /** Returns the files and folders directly in a folder whose names begin with a prefix. */
-    List<Entry> children(Location folder, String prefix) throws IOException;
-
     /**
      * Lists, without a request for each subfolder, everything below a folder whose relative path begins with a prefix.
      *
@@ -30,7 +27,7 @@ public interface FlatStore extends Store {
     /** Warns if the server ignores the conditions of writes, by trying to write an existing empty file again. */
     void probeConditions(Location emptyFile);
 
-    /** Copies a file that never changes, within the server if that is possible. */
+    /** Copies a file that never changes to a free name, within the server if possible, and returns when the copy is complete. */
     void copy(Entry file, Location to) throws IOException;
 
     /** Leaves what lies below its name. */

@@ -69,15 +69,21 @@ public final class LocalStore implements RenamingStore {
 
     @Override
     public List<Entry> children(Location folder) throws IOException {
-        return AccessPoints.read("listing", folder, () -> entriesIn(folder));
+        return children(folder, "");
     }
 
-    private static List<Entry> entriesIn(Location folder) throws IOException {
+    @Override
+    public List<Entry> children(Location folder, String prefix) throws IOException {
+        return AccessPoints.read("listing", folder, () -> entriesIn(folder, prefix));
+    }
+
+    private static List<Entry> entriesIn(Location folder, String prefix) throws IOException {
         if (!folder.canExist()) {
             return List.of();
         }
         List<Entry> children = new ArrayList<>();
-        try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder.toPath())) {
+        try (DirectoryStream<Path> paths = Files.newDirectoryStream(
+                folder.toPath(), path -> String.valueOf(path.getFileName()).startsWith(prefix))) {
             for (Path path : paths) {
                 Location child = folder.child(String.valueOf(path.getFileName()));
                 // A link to nothing is an error for who wants it, not a file less.
@@ -212,7 +218,7 @@ public final class LocalStore implements RenamingStore {
     @Override
     public void delete(Location location) throws IOException {
         if (Files.isDirectory(location.toPath(), LinkOption.NOFOLLOW_LINKS)) {
-            for (Entry child : entriesIn(location)) {
+            for (Entry child : entriesIn(location, "")) {
                 delete(child.location());
             }
         }

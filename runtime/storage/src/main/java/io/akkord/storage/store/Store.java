@@ -19,6 +19,13 @@ public interface Store {
     /** What lies directly in a folder; nothing if there is none. */
     List<Entry> children(Location folder) throws IOException;
 
+    /** Returns the files and folders directly in a folder whose names begin with a prefix. */
+    default List<Entry> children(Location folder, String prefix) throws IOException {
+        return children(folder).stream()
+                .filter(child -> child.location().name().startsWith(prefix))
+                .toList();
+    }
+
     /** At least this range, which is within the file. The caller sees to its end. */
     InputStream open(Entry file, long offset, long length) throws IOException;
 
