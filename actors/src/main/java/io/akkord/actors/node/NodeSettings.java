@@ -122,7 +122,7 @@ public record NodeSettings(
      * @param unrecordedBytes as above, in bytes of inline results
      * @param memoryLimit bytes of results kept in memory before they spill to disk
      * @param workingMemory bytes that running operations may fill before they spill
-     * @param allowedFiles absolute folders and URLs that tables and bags may reach; {@code *} for all
+     * @param allowedFiles absolute folders and URLs that collections may reach; {@code *} for all
      * @param runTasks false for a worker that acknowledges tasks without running them, to measure everything else
      * @param captureOutput whether it keeps what tasks print
      */

@@ -121,7 +121,7 @@ public final class TaskEnvironment {
     }
 
     /**
-     * Returns the absolute directories and URLs under which tables and bags may read and write, as set by
+     * Returns the absolute directories and URLs under which collections may read and write, as set by
      * {@code akkord.files.allow}. The entry {@code *} allows all locations.
      */
     public List<String> allowedFiles() {

@@ -2,8 +2,8 @@ package io.akkord.storage;
 
 import io.akkord.api.TaskEnvironment;
 import io.akkord.storage.store.Entry;
+import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.Guard;
-import io.akkord.storage.store.LocalAccess;
 import io.akkord.storage.store.LocalStore;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.OutageWaits;
@@ -13,6 +13,7 @@ import io.akkord.storage.web.SignedUrls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -79,14 +80,6 @@ public final class Storage {
      */
     public static Storage guarded() {
         return allowing(TaskEnvironment.current().allowedFiles());
-    }
-
-    /**
-     * Returns an instance for array and image tasks. It behaves like {@link #guarded}, except that local files are
-     * unrestricted if the worker's {@code akkord.files.allow} is empty. The worker logs one warning in that case.
-     */
-    public static Storage guardedUnlessLocal(String url) {
-        return Location.of(url).isLocal() ? new Storage(LocalAccess.guard(), null) : guarded();
     }
 
     /**
@@ -171,6 +164,18 @@ public final class Storage {
             folders.fetch(location, "");
         }
         return files(folders, location, depth);
+    }
+
+    /**
+     * Returns the files directly in a directory whose names begin with a prefix, in unspecified order. In a bucket, other
+     * files add nothing to the cost.
+     */
+    public List<StoredFile> filesStartingWith(String folder, String prefix) throws IOException {
+        Location location = locate(folder);
+        Store store = store(location);
+        Folders folders = new Folders(store);
+        folders.remember(location, store.children(location, prefix));
+        return files(folders, location, 1);
     }
 
     private List<StoredFile> files(Folders folders, Location folder, int depth) throws IOException {
@@ -307,7 +312,7 @@ public final class Storage {
 
     /**
      * Moves a file, replacing any file at the destination. The move is atomic only on a local disk. In other stores,
-     * the file is copied and then deleted.
+     * the file is copied, and deleted once the copy has its size.
      */
     public void move(String from, String to) throws IOException {
         Location source = locate(from);
@@ -316,13 +321,29 @@ public final class Storage {
             new LocalStore().move(source, target);
         } else if (!isSameFile(source, target)) {
             StoredFile file = stat(from);
-            write(to, out -> {
-                try (InputStream in = open(file)) {
-                    in.transferTo(out);
-                }
-            });
+            copy(file, target);
+            if (stat(to).size() != file.size()) {
+                throw new FileSystemException(
+                        target.toString(), null, "is not a complete copy of " + source + ", which is therefore kept");
+            }
             delete(from);
         }
+    }
+
+    /** A server's copy is checked by its size, which proves nothing if the name is taken. */
+    private void copy(StoredFile file, Location target) throws IOException {
+        Entry source = file.entry();
+        if (store(target) instanceof FlatStore bucket
+                && source.location().withPath("").equals(target.withPath(""))
+                && find(target.url()).isEmpty()) {
+            bucket.copy(source, target);
+            return;
+        }
+        write(target.url(), out -> {
+            try (InputStream in = open(file)) {
+                in.transferTo(out);
+            }
+        });
     }
 
     private static boolean isSameFile(Location one, Location other) throws IOException {

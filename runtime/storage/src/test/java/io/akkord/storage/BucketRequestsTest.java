@@ -19,9 +19,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -276,6 +278,67 @@ class BucketRequestsTest {
         OutputFolder.publish(folder, List.of(List.of(visible, folder.write("b.csv", StoreContract.of("b")))));
 
         assertThat(contents("sales")).containsExactly("a", "b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "1000"})
+    void aCopyThatFailsWithTheStatus200IsRepeatedOrUploaded(int failures) throws IOException {
+        write(false, "old");
+        AtomicInteger left = new AtomicInteger(failures);
+        bucket.refuse(request -> request.method().equals("COPY") && left.getAndDecrement() > 0, 200, "InternalError");
+
+        write(true, "new");
+
+        assertThat(contents("lake/sales")).containsExactly("new", "new", "new");
+    }
+
+    @Test
+    void aCommitDeletesNothingWhileACopyIsStillEmpty() throws IOException {
+        write(false, "old");
+        List<String> old = bucket.keys();
+        AtomicInteger looks = new AtomicInteger();
+        List<String> meanwhile = new CopyOnWriteArrayList<>();
+        bucket.refuse(
+                request -> {
+                    boolean isPending = request.key().contains("day=1/") && !old.contains(request.key());
+                    if (isPending && request.method().equals("COPY")) {
+                        bucket.put(request.key(), new byte[0]);
+                        return true;
+                    } else if (isPending && request.method().equals("HEAD") && looks.incrementAndGet() == 3) {
+                        meanwhile.addAll(bucket.keys());
+                        bucket.put(request.key(), "new".getBytes(UTF_8));
+                    }
+                    return false;
+                },
+                200,
+                "pending");
+
+        write(true, "new");
+
+        assertThat(meanwhile).containsAll(old);
+        assertThat(contents("lake/sales")).containsExactly("new", "new", "new");
+    }
+
+    @Test
+    void anEmptyCopyOfAnEarlierAttemptIsMadeAgain() throws IOException {
+        OutputFolder folder = OutputFolder.open(BUCKET + "/sales", false);
+        Part part = folder.write("a.csv", StoreContract.of("a"));
+        bucket.put("sales/" + Manifest.tagged(Location.of(folder.url()), part), new byte[0]);
+
+        OutputFolder.publish(folder, List.of(List.of(part)));
+
+        assertThat(contents("sales")).containsExactly("a");
+    }
+
+    @Test
+    void aMoveKeepsItsSourceUntilTheTargetIsComplete() throws IOException {
+        put("a", "b", "c");
+        bucket.refuse(request -> request.method().matches("COPY|PUT"), 200, "InternalError");
+        assertThatThrownBy(() -> storage.move(BUCKET + "/a", BUCKET + "/free")).isInstanceOf(IOException.class);
+        bucket.refuse(request -> request.method().equals("COPY"), 200, "InternalError");
+        storage.move(BUCKET + "/b", BUCKET + "/c");
+
+        assertThat(contents("*")).containsExactly("a", "b");
     }
 
     private void deleteSeals() throws IOException {

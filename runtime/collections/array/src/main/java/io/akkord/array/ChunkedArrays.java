@@ -29,10 +29,12 @@ public final class ChunkedArrays {
 
     private final Session session;
     private final @Nullable String graph;
+    private final boolean overwrites;
 
-    private ChunkedArrays(Session session, @Nullable String graph) {
+    private ChunkedArrays(Session session, @Nullable String graph, boolean overwrites) {
         this.session = session;
         this.graph = graph;
+        this.overwrites = overwrites;
     }
 
     /**
@@ -41,7 +43,7 @@ public final class ChunkedArrays {
      * @param session the session, which must stay open until the last computation or write has finished
      */
     public static ChunkedArrays in(Session session) {
-        return new ChunkedArrays(session, null);
+        return new ChunkedArrays(session, null, false);
     }
 
     /**
@@ -60,7 +62,15 @@ public final class ChunkedArrays {
      * @param graph the non-empty name of the graph
      */
     public ChunkedArrays named(String graph) {
-        return new ChunkedArrays(session, graph);
+        return new ChunkedArrays(session, graph, overwrites);
+    }
+
+    /**
+     * Returns a copy whose writes replace an existing array, which remains if the write fails. By default, they refuse a
+     * directory that holds an array.
+     */
+    public ChunkedArrays overwriting() {
+        return new ChunkedArrays(session, graph, true);
     }
 
     /**
@@ -127,36 +137,35 @@ public final class ChunkedArrays {
      * Writes an array in Zarr format, and blocks until it is complete. Each chunk is written uncompressed by a separate
      * task, so the array may be larger than memory.
      *
-     * <p>An existing array in the directory remains until the new array replaces it, which happens
-     * after all its chunks are written.
+     * <p>The directory must be empty or absent, unless it holds an array and you call {@link #overwriting}.
      *
      * @param array the array to write, whose first chunk determines the shape of the stored chunks
      * @param url the path or URL of the array's directory
      * @param version the Zarr format version, 2 or 3
      * @throws IllegalArgumentException if the version is unsupported or the array is read from the same directory
-     * @throws io.akkord.api.TaskFailedException if a chunk cannot be computed or written
+     * @throws io.akkord.api.TaskFailedException if the directory is refused, or a chunk cannot be computed or written
      * @see ZarrArrays#save(Chunked, String, int)
      */
     public void writeZarr(Chunked array, String url, int version) {
-        write(ZarrArrays.save(array, url, version), ArrayFile.of(url), Zarr::exists);
+        write(ZarrArrays.save(array, ArrayFile.of(url), version, overwrites), ArrayFile.of(url), Zarr::exists);
     }
 
     /**
      * Writes an array as the files {@code 0.npy}, {@code 1.npy} and so on, and blocks until all are complete. There is
      * one file per chunk along the first axis, and chunks along other axes are merged.
      *
-     * <p>An existing stack in the directory is replaced after all files are written. Prefer Zarr in object stores, where
+     * <p>An existing stack is refused unless you call {@link #overwriting}. Prefer Zarr in object stores, where
      * completing a stack copies every file to its final name.
      *
      * @param array an array with at least one axis
      * @param url the path or URL of the directory
      * @return the paths or URLs of the files, in the order of their numbers
      * @throws IllegalArgumentException if the array has no axis or is read from the stack in the same directory
-     * @throws io.akkord.api.TaskFailedException if a chunk cannot be computed or written
+     * @throws io.akkord.api.TaskFailedException if the directory is refused, or a chunk cannot be computed or written
      * @see NumpyFiles#saveStack(Chunked, String)
      */
     public List<String> writeNpyStack(Chunked array, String url) {
-        return write(Task.gather(NumpyFiles.saveStack(array, url)), ArrayFile.of(url), Stack::exists);
+        return write(Task.gather(NumpyFiles.saveStack(array, url, overwrites)), ArrayFile.of(url), Stack::exists);
     }
 
     private interface OutputTest {

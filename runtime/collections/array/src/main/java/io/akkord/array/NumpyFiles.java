@@ -1,5 +1,6 @@
 package io.akkord.array;
 
+import io.akkord.api.Operation2;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.array.expr.Lowering;
@@ -179,8 +180,8 @@ public final class NumpyFiles {
      * Chunks along other axes are merged. <b>Nothing is written until the tasks are computed.</b> Use
      * {@link ChunkedArrays#writeNpyStack} to write immediately.
      *
-     * <p>The writes are idempotent effects. Until all files are written, the directory contains either the previous
-     * stack or no stack.
+     * <p>The writes are idempotent effects. The stack appears when all files are written. The tasks fail if the
+     * directory holds a stack already. Use {@link #replaceStack} to overwrite it.
      *
      * <p>Prefer {@link ZarrArrays} in object stores, where completing a stack copies every file to its final name.
      *
@@ -199,6 +200,18 @@ public final class NumpyFiles {
      * until the tasks are computed.</b> Use {@link ChunkedArrays#writeNpyStack} to write immediately.
      */
     public static List<Task<String>> saveStack(Chunked array, String url) {
+        return saveStack(array, url, false);
+    }
+
+    /**
+     * Returns tasks like {@link #saveStack(Chunked, String)} that also overwrite an existing stack. That stack remains if
+     * the write fails.
+     */
+    public static List<Task<String>> replaceStack(Chunked array, String url) {
+        return saveStack(array, url, true);
+    }
+
+    static List<Task<String>> saveStack(Chunked array, String url, boolean overwrites) {
         if (array.rank() == 0) {
             throw new IllegalArgumentException("a stack needs an array with at least one axis; call reshape(1) first");
         }
@@ -210,8 +223,9 @@ public final class NumpyFiles {
         List<Task<Block>> tasks = new Lowering(List.of(node)).all(node);
         Sources.of(tasks).refuseStack(directory);
         Task<String> target = Task.literal(directory.url());
+        Operation2<String, Block, String> write = overwrites ? Stack::writeReplacement : Stack::writePart;
         List<Task<String>> parts = tasks.stream()
-                .map(task -> Task.combine(Stack::writePart, target, task).effect())
+                .map(task -> Task.combine(write, target, task).effect())
                 .toList();
         Task<String> complete =
                 Task.combine(Stack::complete, target, Task.gather(parts)).effect();

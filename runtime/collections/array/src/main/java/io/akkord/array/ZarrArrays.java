@@ -73,8 +73,8 @@ public final class ZarrArrays {
      * Returns a task that writes an array in Zarr format and returns the directory. <b>Nothing is written until the task
      * is computed.</b> Use {@link ChunkedArrays#writeZarr(Chunked, String, int)} to write immediately.
      *
-     * <p>The writes are idempotent effects. An existing array in the directory remains until all new chunks are
-     * written, and is then replaced.
+     * <p>The writes are idempotent effects. The task fails if the directory holds an array or other files. Use
+     * {@link #replace} to overwrite an array.
      *
      * <p>The array is rechunked to the shape of its first chunk. Each chunk is written uncompressed by a separate task,
      * so the array may be larger than memory.
@@ -85,7 +85,7 @@ public final class ZarrArrays {
      * @throws IllegalArgumentException if the version is unsupported or the array is read from the same directory
      */
     public static Task<String> save(Chunked array, Path directory, int version) {
-        return save(array, ArrayFile.of(directory), version);
+        return save(array, ArrayFile.of(directory), version, false);
     }
 
     /**
@@ -93,10 +93,18 @@ public final class ZarrArrays {
      * until the task is computed.</b> Use {@link ChunkedArrays#writeZarr(Chunked, String, int)} to write immediately.
      */
     public static Task<String> save(Chunked array, String url, int version) {
-        return save(array, ArrayFile.of(url), version);
+        return save(array, ArrayFile.of(url), version, false);
     }
 
-    private static Task<String> save(Chunked array, ArrayFile directory, int version) {
+    /**
+     * Returns a task like {@link #save(Chunked, String, int)} that also overwrites an existing array, including its
+     * attributes. That array remains if the write fails.
+     */
+    public static Task<String> replace(Chunked array, String url, int version) {
+        return save(array, ArrayFile.of(url), version, true);
+    }
+
+    static Task<String> save(Chunked array, ArrayFile directory, int version, boolean overwrites) {
         if (version != 2 && version != 3) {
             throw new IllegalArgumentException("Zarr has the versions 2 and 3, not " + version);
         }
@@ -111,22 +119,27 @@ public final class ZarrArrays {
                 .mapToObj(i -> new Zarr.Chunk(
                         path, meta, node.chunks().place(i), node.chunks().chunkShape(i)))
                 .toList();
-        Task<String> prefix = Task.call(StagedZarr::begin, path).effect();
+        Task<String> prefix = (overwrites
+                        ? Task.call(StagedZarr::beginReplacement, path)
+                        : Task.call(StagedZarr::begin, path))
+                .effect();
         List<Task<StagedZarr.Part>> parts = IntStream.range(0, tasks.size())
                 .mapToObj(i -> Task.combine(StagedZarr::write, prefix, Task.literal(chunks.get(i)), tasks.get(i))
                         .effect())
                 .toList();
-        return Task.combine(
+        Task<String> saved = Task.combine(
                         StagedZarr::complete,
                         Task.literal(path),
                         Task.literal(meta),
                         Task.literal(version),
                         Task.gather(parts))
-                .effect()
-                .before(ClusterFeature.STAGED_PARTS, () -> saveInPlace(path, meta, version, chunks, tasks));
+                .effect();
+        return overwrites
+                ? saved
+                : saved.before(ClusterFeature.STAGED_PARTS, () -> saveInPlace(path, meta, version, chunks, tasks));
     }
 
-    /** Builds the tasks of release 0.3, which remove the existing array first. */
+    /** Builds the tasks of release 0.3, which write the chunks in place. */
     private static Task<String> saveInPlace(
             String path, ZarrMeta meta, int version, List<Zarr.Chunk> chunks, List<Task<Block>> tasks) {
         Task<String> begun = Task.call(Zarr::begin, path).effect();

@@ -10,15 +10,14 @@ import io.akkord.array.store.Npy;
 import io.akkord.array.store.NpyShape;
 import io.akkord.array.store.Npz;
 import io.akkord.array.store.Stack;
+import io.akkord.array.store.StagedZarr;
 import io.akkord.array.store.Zarr;
 import io.akkord.array.store.ZarrShape;
-import io.akkord.storage.store.LocalAccess;
+import io.akkord.execution.inline.InlineSession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,19 +54,27 @@ class AllowedFilesTest {
     }
 
     @Test
-    void aWorkerWithoutAListReachesAllLocalFilesAndSaysSoOnce() {
-        List<String> warnings = new ArrayList<>();
-        Logger log = Logger.getLogger(LocalAccess.class.getName());
-        log.setFilter(record -> !warnings.add(record.getMessage()));
-        try {
-            onWorker(List.of(), () -> {
-                Npy.write(folder + "/a.npy", block);
-                assertThat(Npy.read(folder.resolve("a.npy")).doubles()).containsExactly(1, 2);
-            });
-        } finally {
-            log.setFilter(null);
-        }
-        assertThat(warnings).singleElement().asString().contains("every local file");
+    void aWorkerWithoutAListReachesNoLocalFile() {
+        Npy.write(folder + "/a.npy", block);
+        onWorker(List.of(), () -> {
+            for (Runnable task : List.<Runnable>of(
+                    () -> Npy.read(folder.resolve("a.npy")),
+                    () -> Npy.write(folder + "/b.npy", block),
+                    () -> StagedZarr.begin(folder + "/c.zarr"))) {
+                assertThatThrownBy(task::run).hasMessageContaining("akkord.files.allow");
+            }
+        });
+    }
+
+    @Test
+    void theDirectoryOfAnArrayIsAllThatAWorkerNeeds() {
+        Path array = folder.resolve("a.zarr");
+        onWorker(List.of(array.toString()), () -> {
+            InlineSession session = new InlineSession();
+            session.compute(ZarrArrays.save(Create.arange(3), array, 3));
+            session.compute(ZarrArrays.replace(Create.arange(4), array.toString(), 3));
+            assertThat(ZarrArrays.open(array).compute(session).longs()).containsExactly(0, 1, 2, 3);
+        });
     }
 
     private void onWorker(List<String> allowed, Runnable task) {

@@ -1,20 +1,18 @@
 package io.akkord.array;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Task;
 import io.akkord.array.store.Npy;
-import io.akkord.array.store.StagedZarr;
-import io.akkord.array.store.Zarr;
-import io.akkord.array.store.ZarrMeta;
 import io.akkord.execution.inline.InlineSession;
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +56,7 @@ class SavedOverTest {
     @CsvSource({"2, 2", "2, 3", "3, 2", "3, 3"})
     void aZarrArrayReplacesTheOneBeforeIt(int before, int after) {
         session.compute(ZarrArrays.save(numbers(0), folder, before));
-        session.compute(ZarrArrays.save(numbers(50), folder, after));
+        session.compute(ZarrArrays.replace(numbers(50), folder.toString(), after));
         assertThat(ZarrArrays.open(folder).compute(session))
                 .isEqualTo(numbers(50).compute(session));
     }
@@ -79,7 +77,8 @@ class SavedOverTest {
     void aZarrArrayStaysUntilItsReplacementIsComplete(int before, int after) {
         session.compute(ZarrArrays.save(numbers(0), folder, before));
         Chunked half = Create.concatenate(0, numbers(50), failing(62)).rechunk(1, 3);
-        assertThatThrownBy(() -> session.compute(ZarrArrays.save(half, folder, after)));
+        assertThatThrownBy(() -> session.compute(ZarrArrays.replace(half, folder.toString(), after)))
+                .hasStackTraceContaining("as it should");
 
         assertThat(ZarrArrays.open(folder).compute(session))
                 .isEqualTo(numbers(0).compute(session));
@@ -89,6 +88,7 @@ class SavedOverTest {
     void aNewZarrArrayThatIsSavedInPartCannotBeOpened() {
         assertThatThrownBy(() -> session.compute(ZarrArrays.save(failing(50), folder, 3)));
         assertThatThrownBy(() -> ZarrArrays.open(folder)).hasMessageContaining("still being saved");
+        session.compute(ZarrArrays.save(numbers(0), folder, 3));
     }
 
     @Test
@@ -131,20 +131,20 @@ class SavedOverTest {
         assertThatThrownBy(() -> NumpyFiles.saveStack(NumpyFiles.open(linked), source))
                 .hasMessageContaining("save it in another directory");
         Path beside = Files.copy(source.resolve("2.npy"), source.resolve("input.npy"));
-        session.compute(NumpyFiles.saveStack(NumpyFiles.open(beside), source));
+        session.compute(NumpyFiles.replaceStack(NumpyFiles.open(beside), source.toString()));
         assertThat(NumpyFiles.openStack(source).compute(session).longs()).containsExactly(6, 7, 8);
     }
 
     @Test
     void aStackIsThereWhenItIsComplete() {
         session.compute(NumpyFiles.saveStack(numbers(0), folder));
-        List<Task<String>> failing = NumpyFiles.saveStack(
-                Create.concatenate(0, numbers(50), failing(62)).rechunk(1, 3), folder);
+        List<Task<String>> failing = NumpyFiles.replaceStack(
+                Create.concatenate(0, numbers(50), failing(62)).rechunk(1, 3), folder.toString());
         assertThatThrownBy(() -> session.compute(failing));
         assertThat(NumpyFiles.openStack(folder).compute(session))
                 .isEqualTo(numbers(0).compute(session));
         // Whoever computes some of the tasks gets the whole stack.
-        List<Task<String>> files = NumpyFiles.saveStack(numbers(50), folder);
+        List<Task<String>> files = NumpyFiles.replaceStack(numbers(50), folder.toString());
         assertThat(session.compute(files.subList(0, 2)))
                 .containsExactly(
                         folder.resolve("0.npy").toString(),
@@ -171,26 +171,62 @@ class SavedOverTest {
     }
 
     @Test
-    void theReplacementOfAZarrArrayCanBeRepeatedButRefusesADeletedChunk() throws IOException {
-        session.compute(ZarrArrays.save(
-                Create.of(Block.of(new long[] {1, 2}), Chunks.regular(new long[] {2}, 1)), folder, 3));
-        String path = folder.toString();
-        ZarrMeta meta = ZarrMeta.of(DType.LONG, new long[] {2}, new int[] {1}, 3);
-        String prefix = StagedZarr.begin(path);
-        IntFunction<StagedZarr.Part> write = i -> StagedZarr.write(
-                prefix, new Zarr.Chunk(path, meta, new int[] {i}, new int[] {1}), Block.of(new long[] {7 + i}));
-        List<StagedZarr.Part> parts = List.of(write.apply(0), write.apply(1));
+    void anArrayIsOverwrittenOnlyIfAsked() throws IOException {
+        ChunkedArrays arrays = ChunkedArrays.in(session);
+        arrays.writeZarr(numbers(0), folder + "/zarr");
+        arrays.writeNpyStack(numbers(0), folder + "/stack");
+        Files.writeString(Files.createDirectory(folder.resolve("days")).resolve("1"), "mine");
+        Files.copy(folder.resolve("stack/1.npy"), folder.resolve("1.npy"));
 
-        Files.delete(Path.of(parts.get(1).file()));
-        assertThatThrownBy(() -> StagedZarr.complete(path, meta, 3, parts)).hasMessageContaining("has been deleted");
-        assertThat(ZarrArrays.open(folder).compute(session).longs()).containsExactly(1, 2);
-
-        Files.move(Path.of(write.apply(1).file()), Path.of(parts.get(1).target()), StandardCopyOption.REPLACE_EXISTING);
-        Files.delete(folder.resolve("zarr.json"));
-        for (int attempt = 0; attempt < 2; attempt++) {
-            StagedZarr.complete(path, meta, 3, parts);
-            assertThat(ZarrArrays.open(folder).compute(session).longs()).containsExactly(7, 8);
+        for (Runnable write : List.<Runnable>of(
+                () -> arrays.writeZarr(numbers(50), folder + "/zarr", 2),
+                () -> arrays.writeZarr(numbers(50), folder + "/days", 2),
+                () -> arrays.writeNpyStack(numbers(50), folder + "/stack"),
+                () -> arrays.writeNpyStack(numbers(50), folder.toString()))) {
+            assertThatThrownBy(write::run).hasMessageContainingAll("exists there already", "overwriting()");
         }
-        assertThat(folder).isDirectoryNotContaining("glob:**.part-*");
+        assertThatThrownBy(() -> arrays.overwriting().writeZarr(numbers(50), folder.toString()))
+                .hasMessageContaining("no part of a Zarr array");
+        assertThat(List.of(arrays.zarr(folder + "/zarr"), arrays.npyStack(folder + "/stack")))
+                .allSatisfy(array ->
+                        assertThat(array.compute(session)).isEqualTo(numbers(0).compute(session)));
+        assertThat(folder.resolve("days/1")).hasContent("mine");
+    }
+
+    @Test
+    void nothingRemainsOfAnArrayWithOtherAxesOrAttributes() throws IOException {
+        ChunkedArrays arrays = ChunkedArrays.in(session).overwriting();
+        arrays.writeZarr(numbers(0), folder.toString(), 2);
+        Files.writeString(folder.resolve(".zattrs"), "{\"scale_factor\": 0.01}");
+
+        for (Chunked array : List.of(Create.arange(3), numbers(1), numbers(2).sum(), numbers(3), Create.arange(2))) {
+            arrays.writeZarr(array, folder.toString());
+            assertThat(ZarrArrays.open(folder).compute(session)).isEqualTo(array.compute(session));
+        }
+
+        assertThat(Storage.unguarded().files(folder.toString(), 9))
+                .extracting(StoredFile::name)
+                .containsExactlyInAnyOrder("zarr.json", "0");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            .zmetadata | {} | sub/t | 2 | consolidated metadata
+            zarr.json | {"node_type": "group", "consolidated_metadata": {}} | t | 2 | consolidated metadata
+            t/.zattrs | {"_ARRAY_DIMENSIONS": ["x"]} | t | 2 | named dimensions
+            t/zarr.json | {"dimension_names": ["x"]} | u | 2 | named dimensions
+            .zattrs | {} | t | 3 | group of Zarr version 2
+            """)
+    void anArrayIsNotSavedWhereItsGroupWouldDescribeItWrongly(
+            String file, String json, String name, int version, String why) throws IOException {
+        for (String group : List.of(".zgroup", "sub/.zgroup")) {
+            Storage.unguarded().write(folder + "/" + group, Storage.Content.of("{\"zarr_format\": 2}".getBytes(UTF_8)));
+        }
+        session.compute(ZarrArrays.save(numbers(0), folder.resolve("t"), 2));
+        Files.writeString(folder.resolve(file), json);
+
+        assertThatThrownBy(() -> session.compute(ZarrArrays.replace(numbers(50), folder + "/" + name, version)))
+                .hasMessageContaining(why);
+        assertThat(folder.resolve("t/.zarray")).exists();
     }
 }

@@ -133,6 +133,7 @@ class StoredArraysTest {
 
     @Test
     void tasksOfStoredGraphsStillRun() throws IOException {
+        Files.createFile(directory.resolve(".zarray"));
         ZarrMeta meta = new ZarrMeta("<i4", new long[] {3}, new int[] {2}, "gzip", 7, ".", "");
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(directory.resolve("0")))) {
             out.write(new byte[] {1, 0, 0, 0, 2, 0, 0, 0});
@@ -154,7 +155,7 @@ class StoredArraysTest {
     void aShorterStackLeavesNothingOfALongerOne() {
         session.compute(NumpyFiles.saveStack(numbers(DType.INT, 1, 6, 2), directory));
         Chunked shorter = numbers(DType.INT, 2, 4, 2);
-        session.compute(NumpyFiles.saveStack(shorter, directory));
+        session.compute(NumpyFiles.replaceStack(shorter, directory.toString()));
         assertThat(NumpyFiles.openStack(directory).compute(session)).isEqualTo(shorter.compute(session));
     }
 

@@ -3,7 +3,7 @@ package io.akkord.image;
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
-import io.akkord.storage.store.LocalAccess;
+import io.akkord.storage.store.Guard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -56,20 +56,10 @@ final class FileNames {
     /** The bytes of a file. */
     static byte[] read(String name) throws IOException {
         if (!Storage.isUrl(name)) {
-            return Files.readAllBytes(LocalAccess.checked(path(name)));
+            return Files.readAllBytes(Guard.checked(path(name)));
         }
-        Storage storage = storage(name);
+        Storage storage = Storage.guarded();
         return storage.read(storage.stat(name), 0, Integer.MAX_VALUE);
-    }
-
-    /** Whole or not at all. */
-    static void write(String name, Storage.Content content) throws IOException {
-        storage(name).write(name, content);
-    }
-
-    /** What reaches a file from a task. */
-    static Storage storage(String name) {
-        return Storage.guardedUnlessLocal(absolute(name));
     }
 
     private static String advice() {

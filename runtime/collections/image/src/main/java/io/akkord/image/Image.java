@@ -72,17 +72,27 @@ public record Image(String name, byte[] bytes) {
     }
 
     /**
-     * Writes the image in the calling thread, replacing any existing file atomically. Lossy formats get a quality of 90.
+     * Writes the image atomically in the calling thread. Lossy formats get a quality of 90.
      *
      * @param url the path or URL of the file, whose extension selects the format
+     * @throws ImageException if the file exists with other content
+     * @see #replace
      * @see Images#write
      */
     public Saved write(String url) throws IOException {
+        return write(url, false);
+    }
+
+    /** Writes the image like {@link #write}, but also overwrites an existing file. */
+    public Saved replace(String url) throws IOException {
+        return write(url, true);
+    }
+
+    private Saved write(String url, boolean overwrites) throws IOException {
         String ending = url.substring(url.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
         OutputFiles.requireFormat(ending, OutputFiles.QUALITY);
         byte[] file = encode(ending, OutputFiles.QUALITY);
-        Storage.guarded().write(url, Storage.Content.of(file));
-        return OutputFiles.saved(Storage.absolute(url), file);
+        return OutputFiles.write(Storage.absolute(url), file, overwrites, "choose another name, or call replace");
     }
 
     byte[] encode(String ending, int quality) {

@@ -40,19 +40,21 @@ public final class ImageBag {
     private final List<ImageSource> sources;
     private final List<String> leftOut;
     private final Work work;
+    private final boolean overwrites;
 
     ImageBag(List<ImageSource> sources, List<String> leftOut) {
-        this(sources, leftOut, new Work(List.of(), MOST_PIXELS, OnDamage.FAIL));
+        this(sources, leftOut, new Work(List.of(), MOST_PIXELS, OnDamage.FAIL), false);
     }
 
-    private ImageBag(List<ImageSource> sources, List<String> leftOut, Work work) {
+    private ImageBag(List<ImageSource> sources, List<String> leftOut, Work work, boolean overwrites) {
         this.sources = List.copyOf(sources);
         this.leftOut = List.copyOf(leftOut);
         this.work = work;
+        this.overwrites = overwrites;
     }
 
     private ImageBag with(Work other) {
-        return new ImageBag(sources, leftOut, other);
+        return new ImageBag(sources, leftOut, other, overwrites);
     }
 
     /** Returns the number of images. */
@@ -118,6 +120,11 @@ public final class ImageBag {
         return with(new Work(work.steps(), mostPixels, work.onDamage()));
     }
 
+    /** Returns a copy whose {@linkplain #save(Path, String, int) saves} replace existing files. */
+    public ImageBag overwriting() {
+        return new ImageBag(sources, leftOut, work, true);
+    }
+
     /**
      * Returns a task that saves every image like {@link #save(Path, String, int)}, with a quality of 90 for lossy
      * formats.
@@ -133,8 +140,8 @@ public final class ImageBag {
      * Returns a lazy task that processes every image and writes it to a directory under its own name. Nothing is
      * written until the task is computed, whereas {@link Images#write} runs at once.
      *
-     * <p>Files are replaced atomically, so readers see either the old file or the complete new file. Once an image's
-     * task is recorded in the journal, its file is durable.
+     * <p>Each file appears atomically, and is durable once its task is recorded in the journal. The task fails if a file
+     * exists with other content, unless you call {@link #overwriting}.
      *
      * <p>The directory structure of the input is not preserved. If output names collide, ignoring case, later images
      * receive the suffixes {@code -2}, {@code -3} and so on.
@@ -176,18 +183,22 @@ public final class ImageBag {
                         .filter(source -> source.raster().isEmpty())
                         .map(ImageSource::name)
                         .toList());
+        Operation4<Work, String, Raster, Target, Processed<Saved>> ofRaster =
+                overwrites ? ImageTasks::replaceRaster : ImageTasks::saveRaster;
+        Operation4<Work, String, String, Integer, Processed<Saved>> ofFile =
+                overwrites ? ImageTasks::replaceFile : ImageTasks::saveFile;
         List<Task<Processed<Saved>>> tasks = new ArrayList<>();
         for (int i = 0; i < sources.size(); i++) {
             ImageSource source = sources.get(i);
             String target = targets.get(i);
             tasks.add(source.raster()
                     .map(raster -> Task.combine(
-                            ImageTasks::saveRaster,
+                            ofRaster,
                             Task.literal(work),
                             Task.literal(source.name()),
                             raster,
                             Task.literal(new Target(target, quality))))
-                    .orElseGet(() -> Task.call(ImageTasks::saveFile, work, source.name(), target, quality)));
+                    .orElseGet(() -> Task.call(ofFile, work, source.name(), target, quality)));
         }
         return Task.gather(tasks);
     }

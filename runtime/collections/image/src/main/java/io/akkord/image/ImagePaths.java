@@ -4,7 +4,7 @@ import io.akkord.api.internal.os.LocalPath;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.store.LocalAccess;
+import io.akkord.storage.store.Guard;
 import io.akkord.storage.store.Location;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -93,7 +93,7 @@ final class ImagePaths {
         if (isGlob(text) && !Location.of(text).canExist()) {
             return matchingPaths();
         }
-        Path path = LocalAccess.checked(FileNames.path(text));
+        Path path = Guard.checked(FileNames.path(text));
         if (!Files.exists(path) && isGlob(text)) {
             return matchingPaths();
         }
@@ -151,7 +151,7 @@ final class ImagePaths {
             base = base.parent();
         }
         Path begin = base.toPath();
-        if (!Files.isDirectory(LocalAccess.checked(begin))) {
+        if (!Files.isDirectory(Guard.checked(begin))) {
             throw new ImageException("there is no directory " + begin + ", in which " + text + " begins");
         }
         // The walk adds the drive to a path that has none.
@@ -167,6 +167,14 @@ final class ImagePaths {
         List<String> files = new ArrayList<>();
         Set<FileVisitOption> options = follows ? Set.of(FileVisitOption.FOLLOW_LINKS) : Set.of();
         Files.walkFileTree(folder, options, depth, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) throws IOException {
+                if (Files.isSymbolicLink(path)) {
+                    Guard.checked(path);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
             @Override
             public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) {
                 if (Files.isRegularFile(path)) {

@@ -30,12 +30,22 @@ public final class ImageTasks {
 
     /** Reads an image file, applies the pipeline, and saves the result. */
     public static Processed<Saved> saveFile(Work work, String file, String target, int quality) {
-        return onFile(work, file, picture -> save(picture, target, quality));
+        return onFile(work, file, picture -> save(picture, new Target(target, quality), false));
+    }
+
+    /** Like {@link #saveFile}, but also overwrites an existing file. */
+    public static Processed<Saved> replaceFile(Work work, String file, String target, int quality) {
+        return onFile(work, file, picture -> save(picture, new Target(target, quality), true));
     }
 
     /** Applies the pipeline to an in-memory image and saves the result. */
     public static Processed<Saved> saveRaster(Work work, String name, Raster raster, Target target) {
-        return onRaster(work, name, raster, picture -> save(picture, target.file(), target.quality()));
+        return onRaster(work, name, raster, picture -> save(picture, target, false));
+    }
+
+    /** Like {@link #saveRaster}, but also overwrites an existing file. */
+    public static Processed<Saved> replaceRaster(Work work, String name, Raster raster, Target target) {
+        return onRaster(work, name, raster, picture -> save(picture, target, true));
     }
 
     /** Reads an image file, applies the pipeline, and returns the pixels. */
@@ -130,13 +140,13 @@ public final class ImageTasks {
         }
     }
 
-    /** Writing twice does no harm: the file is there wholly or not at all, and the same each time. */
-    private static Saved save(Picture picture, String target, int quality) {
+    private static Saved save(Picture picture, Target place, boolean overwrites) {
+        String target = place.file();
         String ending = target.substring(target.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
-        byte[] encoded = picture.encode(FileNames.bare(target), ending.equals("jpg") ? "jpeg" : ending, quality);
+        byte[] encoded =
+                picture.encode(FileNames.bare(target), ending.equals("jpg") ? "jpeg" : ending, place.quality());
         try {
-            FileNames.write(target, Storage.Content.of(encoded));
-            return OutputFiles.saved(target, encoded);
+            return OutputFiles.write(target, encoded, overwrites, "save to another directory, or call overwriting()");
         } catch (IOException e) {
             throw new ImageException("the file " + target + " cannot be written: " + e.getMessage(), e);
         }

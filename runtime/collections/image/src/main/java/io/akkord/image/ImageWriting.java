@@ -8,7 +8,6 @@ import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.store.Location;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,15 +27,9 @@ record ImageWriting(String folder, String ending, int quality, boolean overwrite
         String target = Storage.resolve(folder, OutputFiles.relativeStem(image.name()) + "." + ending);
         OutputFiles.requireApart(List.of(target), List.of(image.name()));
         byte[] encoded = image.encode(ending, quality);
-        Storage storage = Storage.guarded();
-        if (overwrites) {
-            storage.write(target, Storage.Content.of(encoded));
-        } else if (!storage.createIfAbsent(target, Storage.Content.of(encoded)) && !holds(storage, target, encoded)) {
-            throw new ImageException("the image " + image.name() + " cannot be written, because " + target
-                    + " exists with other content; if that is from an earlier run, call overwriting(), and otherwise "
-                    + NAME_ADVICE);
-        }
-        return new Processed<>(image.name(), OutputFiles.saved(target, encoded), "");
+        String remedy = "if that is from an earlier run, call overwriting(), and if it is not meant for the image "
+                + image.name() + ", " + NAME_ADVICE;
+        return new Processed<>(image.name(), OutputFiles.write(target, encoded, overwrites, remedy), "");
     }
 
     /** The names of the written files are not known yet, so this refuses any listed input that could be one of them. */
@@ -60,11 +53,6 @@ record ImageWriting(String folder, String ending, int quality, boolean overwrite
 
     private static boolean isAbsolute(String file) {
         return Storage.isUrl(file) || file.matches("(?s)([A-Za-z]:)?/.*");
-    }
-
-    private static boolean holds(Storage storage, String target, byte[] encoded) throws IOException {
-        StoredFile file = storage.stat(target);
-        return file.size() == encoded.length && Arrays.equals(storage.read(file, 0, encoded.length), encoded);
     }
 
     /** Returns the files, and fails if two different images went to one of them. */

@@ -19,6 +19,7 @@ import io.akkord.storage.Storage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Processes images that are too large for one task as chunked arrays.
@@ -139,7 +140,7 @@ public final class LargeImages {
      * to the range 0 to 255.
      *
      * <p>Separate tasks write the tiles next to the file, and a final task assembles them one at a time. All workers
-     * must therefore share the directory.
+     * must therefore share the directory. The task fails if the file exists. Use {@link #replace} to overwrite it.
      *
      * @throws IllegalArgumentException if the array is not an image or exceeds the TIFF limit of 4 GiB
      */
@@ -152,6 +153,15 @@ public final class LargeImages {
      * task needs enough scratch space for the entire file.
      */
     public static Task<String> save(Chunked image, String url) {
+        return save(image, url, Optional.empty());
+    }
+
+    /** Returns a task like {@link #save(Chunked, String)} that also overwrites an existing file. */
+    public static Task<String> replace(Chunked image, String url) {
+        return save(image, url, Optional.of(true));
+    }
+
+    private static Task<String> save(Chunked image, String url, Optional<Boolean> overwrites) {
         requireImage(image);
         if (image.size() > TiffParts.MOST_BYTES) {
             throw new IllegalArgumentException("the image has " + image.size()
@@ -161,7 +171,8 @@ public final class LargeImages {
                 FileNames.absolute(url),
                 Math.toIntExact(image.shape()[1]),
                 Math.toIntExact(image.shape()[0]),
-                image.rank() == 2 ? 1 : CHANNELS);
+                image.rank() == 2 ? 1 : CHANNELS,
+                overwrites);
         Chunked tiles = image.rank() == 2
                 ? image.rechunk(TiffParts.SIDE, TiffParts.SIDE)
                 : image.rechunk(TiffParts.SIDE, TiffParts.SIDE, CHANNELS);

@@ -1,7 +1,9 @@
 package io.akkord.image;
 
 import io.akkord.api.internal.os.LocalPath;
+import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -9,6 +11,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -49,7 +52,27 @@ final class OutputFiles {
         return String.join("-", parts);
     }
 
-    static Saved saved(String target, byte[] encoded) {
+    /**
+     * Writes a file, whole or not at all. Writing the same bytes again does no harm, so a task may be repeated.
+     *
+     * @param remedy what to do if the file exists with other content, and may not be overwritten
+     */
+    static Saved write(String target, byte[] encoded, boolean overwrites, String remedy) throws IOException {
+        Storage storage = Storage.guarded();
+        if (overwrites) {
+            storage.write(target, Storage.Content.of(encoded));
+        } else if (!storage.createIfAbsent(target, Storage.Content.of(encoded)) && !holds(storage, target, encoded)) {
+            throw new ImageException(FileNames.bare(target) + " exists with other content; " + remedy);
+        }
+        return saved(target, encoded);
+    }
+
+    private static boolean holds(Storage storage, String target, byte[] encoded) throws IOException {
+        StoredFile file = storage.stat(target);
+        return file.size() == encoded.length && Arrays.equals(storage.read(file, 0, encoded.length), encoded);
+    }
+
+    private static Saved saved(String target, byte[] encoded) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(encoded);
             return new Saved(target, encoded.length, HexFormat.of().formatHex(hash));

@@ -1,6 +1,7 @@
 package io.akkord.image;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.Added;
 import io.akkord.array.Block;
 import io.akkord.array.Region;
 import io.akkord.image.raster.ImageException;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import javax.imageio.IIOImage;
@@ -32,13 +34,33 @@ import javax.imageio.stream.ImageOutputStream;
  * @param width the image width in pixels
  * @param height the image height in pixels
  * @param channels 1 for grayscale or 3 for RGB
+ * @param overwrites whether an existing file may be replaced; empty means no
  */
-public record TiffParts(String file, int width, int height, int channels) {
+public record TiffParts(
+        String file,
+        int width,
+        int height,
+        int channels,
+        @Added Optional<Boolean> overwrites) {
 
     /** Rows and columns of a tile: a multiple of 16, as the format wants it. */
     static final int SIDE = 1024;
     /** Offsets have 32 bits; the last mebibytes are for what stands beside the samples. */
     static final long MOST_BYTES = (4L << 30) - (16 << 20);
+
+    /** Describes a file that must not exist yet. */
+    public TiffParts(String file, int width, int height, int channels) {
+        this(file, width, height, channels, Optional.empty());
+    }
+
+    private boolean isTaken(Storage storage) throws IOException {
+        return !overwrites.orElse(false) && storage.find(file).isPresent();
+    }
+
+    private ImageException taken() {
+        return new ImageException(
+                "the image " + FileNames.bare(file) + " exists; choose another name, or use LargeImages.replace");
+    }
 
     int columns() {
         return (width + SIDE - 1) / SIDE;
@@ -82,7 +104,11 @@ public record TiffParts(String file, int width, int height, int channels) {
     public static int write(TiffParts parts, int number, Block block) {
         byte[] samples = TileSteps.raster(block).pixels();
         try {
-            FileNames.write(parts.part(number), Storage.Content.of(samples));
+            Storage storage = Storage.guarded();
+            if (parts.isTaken(storage)) {
+                throw parts.taken();
+            }
+            storage.write(parts.part(number), Storage.Content.of(samples));
         } catch (IOException e) {
             throw new ImageException("a part of the image " + parts.file + " cannot be written: " + e, e);
         }
@@ -95,11 +121,15 @@ public record TiffParts(String file, int width, int height, int channels) {
      * @param written the checksum that {@link #write} returned for each tile
      */
     public static String join(TiffParts parts, List<Integer> written) {
-        Storage storage = FileNames.storage(parts.file);
+        Storage storage = Storage.guarded();
         try {
             // The first part goes first: while it is there, all are.
             if (storage.find(parts.part(0)).isPresent()) {
-                parts.writeWhole(storage, written);
+                if (!parts.isTaken(storage)) {
+                    parts.writeWhole(storage, written);
+                } else if (!parts.isJoined(written)) {
+                    throw parts.taken();
+                }
                 storage.delete(parts.part(0));
             } else if (!parts.isJoined(written)) {
                 throw new ImageException("the parts of the image " + parts.file
@@ -144,6 +174,9 @@ public record TiffParts(String file, int width, int height, int channels) {
         Path draft = folder.resolve(UUID.randomUUID() + ".tmp");
         try {
             writeTo(draft, written);
+            if (isTaken(storage) && !isJoined(written)) {
+                throw taken();
+            }
             if (isLocal) {
                 try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
                     channel.force(false);

@@ -26,11 +26,17 @@ class AllowedFilesTest {
         Path file = Files.createDirectory(folder.resolve("in")).resolve("a.png");
         ImageIO.write(new BufferedImage(2, 2, BufferedImage.TYPE_INT_RGB), "png", file.toFile());
         ImageBag images = Images.files(file.toString()).onDamage(OnDamage.SKIP);
-        onWorker(List.of(folder + "/out"), () -> {
-            assertRefused(() -> session.compute(images.rasters()));
-            assertRefused(() -> LargeImages.open(file, 16));
-            assertRefused(() -> Images.files(folder + "/in/*.png"));
-        });
+        for (List<String> allowed : List.of(List.of(folder + "/out"), List.<String>of())) {
+            onWorker(allowed, () -> {
+                assertRefused(() -> session.compute(images.rasters()));
+                assertRefused(() -> LargeImages.open(file, 16));
+                assertRefused(() -> Images.files(folder + "/in/*.png"));
+            });
+        }
+        Files.createSymbolicLink(Files.createDirectory(folder.resolve("links")).resolve("in"), file.getParent());
+        onWorker(
+                List.of(folder + "/links"),
+                () -> assertRefused(() -> Images.in(session).list(folder + "/links")));
         onWorker(List.of(folder + "/in"), () -> {
             assertThat(session.compute(images.rasters())).hasSize(1);
             assertRefused(() -> session.compute(images.save(folder.resolve("out"), "png")));

@@ -153,6 +153,29 @@ class ImageBagTest {
     }
 
     @Test
+    void anotherImageOfTheSameNameIsOverwrittenOnlyIfAsked() throws IOException {
+        write("card/a.png", TestImages.of(8, 6, 3, 1));
+        write("archive/a.png", TestImages.of(10, 6, 3, 2));
+        String file = folder + "/archive/a.png";
+        ImageBag files = Images.files(folder + "/card");
+        ImageBag rasters = Images.of(Map.of("a", Task.literal(Raster.black(4, 4, 3))));
+
+        for (ImageBag images : List.of(files, rasters)) {
+            int width = Image.read(file).width();
+            assertThatThrownBy(() -> session.compute(images.save(folder.resolve("archive"), "png")))
+                    .hasMessageContainingAll("a.png exists", "overwriting()");
+            assertThat(Image.read(file).width()).isEqualTo(width);
+            session.compute(images.overwriting().save(folder.resolve("archive"), "png"));
+            assertThat(Image.read(file).width()).isNotEqualTo(width);
+            // A task that runs again finds its own file.
+            session.compute(images.save(folder.resolve("archive"), "png"));
+        }
+        Image other = Image.of("", Raster.black(5, 5, 3));
+        assertThatThrownBy(() -> other.write(file)).hasMessageContainingAll("a.png exists", "replace");
+        assertThat(other.replace(file)).isEqualTo(other.write(file));
+    }
+
+    @Test
     void anImageUnderAnotherNameIsNotWrittenOverEither() throws IOException {
         write("photos/a.png", TestImages.of(8, 6, 3, 1));
         Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("photos"));

@@ -249,7 +249,7 @@ class ImageValuesTest {
         assertThat(Warnings.during(() -> deep.write(folder.resolve("a.png").toString())))
                 .isEmpty();
         assertThat(Warnings.during(
-                        () -> deep.with(new ImageStep.RescaleIntensity(0, 4095)).write(jpeg)))
+                        () -> deep.with(new ImageStep.RescaleIntensity(0, 4095)).replace(jpeg)))
                 .isEmpty();
     }
 }

@@ -3,6 +3,7 @@ package io.akkord.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.Session;
 import io.akkord.array.Block;
 import io.akkord.array.Chunked;
 import io.akkord.array.Chunks;
@@ -167,7 +168,7 @@ class LargeImagesTest {
         Path file = folder.resolve("made/large.tif");
         try (InlineSession session = new InlineSession()) {
             for (int time = 0; time < 2; time++) {
-                assertThat(session.compute(LargeImages.save(cut(block(raster), 700), file)))
+                assertThat(session.compute(LargeImages.replace(cut(block(raster), 700), file.toString())))
                         .isEqualTo(file.toString());
             }
         }
@@ -199,6 +200,27 @@ class LargeImagesTest {
                 .hasMessageContaining("the parts of the image " + file + " are gone");
         Files.delete(file);
         assertThatThrownBy(() -> TiffParts.join(parts, written)).hasMessageContaining("are gone");
+    }
+
+    @Test
+    void aFileIsOverwrittenOnlyIfAskedOrByItsOwnWrite() throws IOException {
+        Path file = folder.resolve("scan.tif");
+        TiffParts parts = new TiffParts(file.toString(), 2048, 10, 1);
+        List<Integer> written = writeParts(parts);
+        Path tiles = folder.resolve(".scan.tif.parts");
+        byte[] first = Files.readAllBytes(tiles.resolve("0"));
+        TiffParts.join(parts, written);
+        // An attempt was killed before it had deleted the tiles.
+        Files.write(Files.createDirectory(tiles).resolve("0"), first);
+        TiffParts.join(parts, written);
+
+        Session session = new InlineSession();
+        Chunked small = Create.full(Chunks.regular(new long[] {4, 4}, 4), DType.INT, 7);
+        assertThatThrownBy(() -> session.compute(LargeImages.save(small, file)))
+                .hasMessageContaining("LargeImages.replace");
+        assertThat(LargeImages.open(file, 64).shape()).containsExactly(10, 2048);
+        session.compute(LargeImages.replace(small, file.toString()));
+        assertThat(LargeImages.open(file, 64).shape()).containsExactly(4, 4);
     }
 
     @Test

@@ -1,8 +1,11 @@
 package io.akkord.storage.store;
 
+import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Redaction;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -32,6 +35,23 @@ public record Guard(List<String> allowed) {
                             + "; add its directory to akkord.files.allow on the workers");
         }
         return location;
+    }
+
+    /** Returns a path for a caller that opens it directly, or throws if the current task may not reach it. */
+    public static Path checked(Path file) throws IOException {
+        List<String> allowed = TaskEnvironment.current().allowedFiles();
+        if (!allowed.contains("*")) {
+            new Guard(allowed).check(Location.of(real(file.toAbsolutePath())));
+        }
+        return AccessPoints.read("reading", Location.of(file), () -> file);
+    }
+
+    /** Two dots after a link lead out of the link's target, so they must not be resolved as text. */
+    private static Path real(Path file) throws IOException {
+        Path parent = file.getParent();
+        return parent == null || Files.exists(file)
+                ? file.toRealPath()
+                : real(parent).resolve(file.getFileName());
     }
 
     public boolean allows(Location location) throws IOException {

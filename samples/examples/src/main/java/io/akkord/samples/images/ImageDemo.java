@@ -80,7 +80,7 @@ final class ImageDemo {
     private Outcome onProcesses(Kill kill) throws Exception {
         terminal.say("akkord  1 coordinator and " + WORKERS + " workers in processes of their own   journal: "
                 + directory.path());
-        Plan plan = Plan.of(directory.path(), WORKERS).withAllow(Place.ALLOWED);
+        Plan plan = Plan.of(directory.path(), WORKERS).withAllow(Place.ALLOWED).withSetting(Place.ALL_FILES);
         try (ProcessCluster cluster = ProcessCluster.start(plan);
                 Session akkord = cluster.connect();
                 ConsoleServer console = ConsoleServer.of(akkord, out);

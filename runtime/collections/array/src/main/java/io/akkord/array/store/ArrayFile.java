@@ -1,9 +1,11 @@
 package io.akkord.array.store;
 
 import io.akkord.api.internal.os.LocalPath;
+import io.akkord.array.internal.commit.ArrayFolder;
 import io.akkord.storage.ReadAhead;
 import io.akkord.storage.Storage;
-import io.akkord.storage.store.LocalAccess;
+import io.akkord.storage.store.Guard;
+import io.akkord.storage.store.Location;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -40,7 +42,7 @@ public record ArrayFile(String url) {
     /** As {@link #path}, but throws if this task may not reach it. */
     Optional<Path> allowedPath() throws IOException {
         Optional<Path> path = path();
-        return path.isPresent() ? Optional.of(LocalAccess.checked(path.get())) : path;
+        return path.isPresent() ? Optional.of(Guard.checked(path.get())) : path;
     }
 
     public ArrayFile resolve(String relative) {
@@ -53,12 +55,12 @@ public record ArrayFile(String url) {
         if (allowedPath().filter(path -> !Files.isDirectory(path)).isPresent()) {
             throw new NoSuchFileException(url, null, "no such directory");
         }
-        return storage().names(located());
+        return Storage.guarded().names(located());
     }
 
     /** Whether it is a file. */
     boolean exists() throws IOException {
-        return storage().find(located()).isPresent();
+        return Storage.guarded().find(located()).isPresent();
     }
 
     /** A local file stays open, so that a range is one call of the system. */
@@ -66,14 +68,15 @@ public record ArrayFile(String url) {
         Optional<Path> path = allowedPath();
         return path.isPresent()
                 ? StoredBytes.of(FileChannel.open(path.get()))
-                : StoredBytes.of(new ReadAhead(storage(), storage().stat(url)));
+                : StoredBytes.of(
+                        new ReadAhead(Storage.guarded(), Storage.guarded().stat(url)));
     }
 
     InputStream stream() throws IOException {
         Optional<Path> path = allowedPath();
         return path.isPresent()
                 ? Files.newInputStream(path.get())
-                : storage().open(storage().stat(url));
+                : Storage.guarded().open(Storage.guarded().stat(url));
     }
 
     String text() throws IOException {
@@ -85,20 +88,34 @@ public record ArrayFile(String url) {
     /** Whole or not at all. */
     void write(Storage.Content content) {
         try {
-            storage().write(located(), content);
+            Storage.guarded().write(located(), content);
         } catch (IOException e) {
             throw failed("write", e);
         }
     }
 
-    void moveTo(ArrayFile target) throws IOException {
-        storage().move(located(), target.located());
+    /** Returns this directory as the place of an array. */
+    ArrayFolder folder(ArrayFolder.Format format) {
+        return new ArrayFolder(
+                Storage.guarded(), Location.of(resolve("file").located()).parent(), format);
+    }
+
+    /** Of a local one, the directory in which it really lies. */
+    Optional<ArrayFile> parent() {
+        Location location = path().map(path -> Location.of(real(path))).orElseGet(() -> Location.of(url));
+        return location.path().isEmpty()
+                ? Optional.empty()
+                : Optional.of(of(location.parent().url()));
+    }
+
+    UncheckedIOException notSaved(IOException cause) {
+        return new UncheckedIOException("cannot save an array in " + this + ": " + cause.getMessage(), cause);
     }
 
     /** If it is there, and no folder. */
     void delete() throws IOException {
         if (exists()) {
-            storage().delete(located());
+            Storage.guarded().delete(located());
         }
     }
 
@@ -110,10 +127,6 @@ public record ArrayFile(String url) {
                                 ? ""
                                 : ": " + cause.getMessage()),
                 cause);
-    }
-
-    Storage storage() {
-        return Storage.guardedUnlessLocal(url);
     }
 
     /** In a URL two dots take back the name before them; in a path they lead out of where a link has led. */

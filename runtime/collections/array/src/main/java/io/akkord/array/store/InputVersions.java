@@ -10,6 +10,8 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.RuntimeSession;
+import io.akkord.array.internal.commit.ArrayFolder;
+import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -106,12 +108,12 @@ public final class InputVersions {
         List<String> versions = new ArrayList<>();
         try {
             for (ArrayFile source : sources.files()) {
-                Optional<StoredFile> single = source.storage().find(source.located());
+                Optional<StoredFile> single = Storage.guarded().find(source.located());
                 List<StoredFile> files = single.isPresent()
                         ? List.of(single.get())
-                        : source.storage().files(source.located(), Integer.MAX_VALUE);
+                        : Storage.guarded().files(source.located(), Integer.MAX_VALUE);
                 files.stream()
-                        .filter(file -> !file.name().startsWith(".part-"))
+                        .filter(file -> !ArrayFolder.isTemporary(file.name()))
                         .forEach(file -> versions.add(file.url() + " " + file.size() + " " + file.version()));
             }
         } catch (IOException notListable) {

@@ -114,6 +114,12 @@ public final class Npy {
         return path;
     }
 
+    /** The size of the file of a block. */
+    static long length(Block block) {
+        ElementCode code = ElementCode.of(block.dtype());
+        return NpyHeader.bytes(code, block.shape()).length + (long) block.size() * code.width();
+    }
+
     /** The bytes of the file of a block. */
     public static Storage.Content content(Block block) {
         ElementCode code = ElementCode.of(block.dtype());

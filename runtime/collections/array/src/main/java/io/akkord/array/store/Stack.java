@@ -2,14 +2,22 @@ package io.akkord.array.store;
 
 import io.akkord.api.internal.Surroundings;
 import io.akkord.array.Block;
+import io.akkord.array.internal.commit.ArrayCommit;
+import io.akkord.array.internal.commit.ArrayFolder;
+import io.akkord.array.internal.commit.WrittenFile;
+import io.akkord.storage.Storage;
+import io.akkord.storage.store.Location;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
-/**
- * Operations that save a stack of {@code .npy} files. All are written beside their places, and then moved there by one
- * task; the first one comes last, so that there is a stack only when it is complete.
- */
+/** Operations that save a stack of {@code .npy} files, which wait under hidden names for an {@link ArrayCommit}. */
 public final class Stack {
+
+    private static final Pattern SIZE_AND_CHECKSUM = Pattern.compile("\\.(\\d+)\\.(\\d+)$");
 
     private Stack() {}
 
@@ -27,38 +35,57 @@ public final class Stack {
         return directory.resolve(number + ".npy");
     }
 
-    /** Writes what will be a file of the stack, and returns where it is until then. */
+    /** Writes what will be a file of a new stack, and returns where it is until then. */
     public static String writePart(String directory, Block block) {
-        ArrayFile part = ArrayFile.of(directory).resolve(".part-" + Surroundings.uniqueId());
-        part.write(Npy.content(block));
-        return part.url();
-    }
-
-    /** Moves the parts to their places, and deletes what an earlier, longer stack has behind them. */
-    public static String complete(String directory, List<String> parts) {
         ArrayFile folder = ArrayFile.of(directory);
         try {
-            // Without its first part all are in place, from a try that ended before it was recorded.
-            if (ArrayFile.of(parts.get(0)).exists()) {
-                file(folder, 0).delete();
+            // Release 0.4 wrote replacements with this operation, so their writes are left to the commit.
+            if (exists(folder) && folder.names().stream().noneMatch(name -> name.startsWith(ArrayFolder.REPLACEMENT))) {
+                throw ArrayFolder.taken();
             }
-            for (int i = parts.size() - 1; i >= 0; i--) {
-                ArrayFile part = ArrayFile.of(parts.get(i));
-                ArrayFile target = file(folder, i);
-                if (part.exists()) {
-                    part.moveTo(target);
-                } else if (!target.exists()) {
-                    throw new IllegalStateException(
-                            part + ", which was to become " + target + ", has been deleted; save the stack again");
-                }
-                if (i == parts.size() - 1) {
-                    deleteBehind(folder, i);
-                }
-            }
+        } catch (IOException e) {
+            throw folder.notSaved(e);
+        }
+        return write(folder, ArrayFolder.NEW, block);
+    }
+
+    /** Like {@link #writePart}, for a stack that may replace another. */
+    public static String writeReplacement(String directory, Block block) {
+        return write(ArrayFile.of(directory), ArrayFolder.REPLACEMENT, block);
+    }
+
+    private static String write(ArrayFile folder, String prefix, Block block) {
+        Storage.Content content = Npy.content(block);
+        try {
+            ArrayFile part = folder.resolve(
+                    prefix + Surroundings.uniqueId() + "." + Npy.length(block) + "." + WrittenFile.checksumOf(content));
+            part.write(content);
+            return part.url();
+        } catch (IOException e) {
+            throw folder.notSaved(e);
+        }
+    }
+
+    /** Makes the parts the stack of the directory. It can be repeated after a crash at any point. */
+    public static String complete(String directory, List<String> parts) {
+        ArrayFile folder = ArrayFile.of(directory);
+        List<WrittenFile> files = IntStream.range(0, parts.size())
+                .mapToObj(number -> written(Location.of(parts.get(number)).name(), number + ".npy"))
+                .toList();
+        try {
+            new ArrayCommit(folder.folder(ArrayFolder.Format.STACK), files.getFirst(), files.subList(1, files.size()))
+                    .run();
             return directory;
         } catch (IOException e) {
-            throw folder.failed("complete the stack in", e);
+            throw folder.notSaved(e);
         }
+    }
+
+    private static WrittenFile written(String name, String target) {
+        Matcher facts = SIZE_AND_CHECKSUM.matcher(name);
+        return facts.find()
+                ? new WrittenFile(name, target, Long.parseLong(facts.group(1)), Long.parseLong(facts.group(2)))
+                : new WrittenFile(name, target, OptionalLong.empty(), OptionalLong.empty());
     }
 
     /** Deletes the files behind this one, from the end, so that what is broken off can be done again. */

@@ -1,90 +1,105 @@
 package io.akkord.array.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.akkord.api.internal.Surroundings;
 import io.akkord.array.Block;
+import io.akkord.array.Shapes;
+import io.akkord.array.internal.commit.ArrayCommit;
+import io.akkord.array.internal.commit.ArrayFolder;
+import io.akkord.array.internal.commit.WrittenFile;
 import io.akkord.storage.Storage;
-import io.akkord.storage.StoredFile;
-import io.akkord.storage.store.Concurrently;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.List;
-import java.util.Optional;
-import java.util.zip.CRC32;
-import java.util.zip.CheckedInputStream;
+import java.util.UUID;
 
 /**
- * Operations that save a Zarr array without touching the one before it until all chunks are written. The chunks wait under
- * hidden names, and one task moves them to their places. In a directory without an array they are written there at once.
+ * Operations that save a Zarr array. The chunks wait under hidden names for an {@link ArrayCommit}. Where a move is a copy, and
+ * there is no array to keep, they take their places at once if these are free.
  */
 public final class StagedZarr {
+
+    /** A bucket creates no larger file on the condition that it is absent. */
+    private static final int MAX_BYTES_IN_PLACE = 256 << 20;
 
     /** A written chunk, whose two files are the same if it is in its place already. */
     public record Part(String file, String target, long checksum) {}
 
     private StagedZarr() {}
 
-    /** Returns how the names of the waiting chunks begin, or the empty string if there is no array to keep. */
+    /** Returns how the names of the waiting chunks begin, or fails if there is an array. */
     public static String begin(String directory) {
-        ArrayFile path = ArrayFile.of(directory);
+        return prefixFor(ArrayFile.of(directory), false);
+    }
+
+    /** Like {@link #begin}, for a write that may replace an array. */
+    public static String beginReplacement(String directory) {
+        return prefixFor(ArrayFile.of(directory), true);
+    }
+
+    private static String prefixFor(ArrayFile path, boolean mayReplace) {
         try {
-            Zarr.refuseGroup(path);
-            return Zarr.exists(path) ? ".part-" + Surroundings.uniqueId() + "-" : "";
+            boolean replaces = requireWritable(path, mayReplace);
+            if (!replaces && path.path().isEmpty()) {
+                path.folder(ArrayFolder.Format.ZARR).markUnfinished();
+            }
+            return (replaces ? ArrayFolder.REPLACEMENT : ArrayFolder.NEW) + Surroundings.uniqueId() + "-";
         } catch (IOException e) {
-            throw path.failed("replace the array in", e);
+            throw path.notSaved(e);
         }
     }
 
-    public static Part write(String prefix, Zarr.Chunk chunk, Block block) {
-        String name = chunk.meta().chunkName(chunk.place());
-        ArrayFile file =
-                ArrayFile.of(chunk.directory()).resolve(prefix.isEmpty() ? name : prefix + name.replace('/', '.'));
-        byte[] bytes = Zarr.bytesOf(chunk, block);
-        file.write(Storage.Content.of(bytes));
-        CRC32 checksum = new CRC32();
-        checksum.update(bytes);
-        return new Part(file.located(), chunk.file().located(), checksum.getValue());
+    /** Returns whether there is an array to replace. */
+    static boolean requireWritable(ArrayFile path, boolean mayReplace) throws IOException {
+        ZarrGroups.requireIndependent(path);
+        return path.folder(ArrayFolder.Format.ZARR).requireWritable(mayReplace);
     }
 
-    /** Can be repeated after a crash at any point. The directory has no metadata while it has chunks of both arrays. */
+    /** @param prefix is empty in a write that release 0.4 began in a directory without an array */
+    public static Part write(String prefix, Zarr.Chunk chunk, Block block) {
+        ArrayFile target = chunk.file();
+        byte[] bytes = Zarr.bytesOf(chunk, block);
+        Storage.Content content = Storage.Content.of(bytes);
+        try {
+            boolean isPlaced = target.path().isEmpty()
+                    && prefix.startsWith(ArrayFolder.NEW)
+                    && bytes.length <= MAX_BYTES_IN_PLACE
+                    && Storage.guarded().createIfAbsent(target.url(), content);
+            String name = prefix + chunk.meta().chunkName(chunk.place()).replace('/', '.');
+            ArrayFile file = isPlaced || prefix.isEmpty()
+                    ? target
+                    : ArrayFile.of(chunk.directory()).resolve(name);
+            if (!isPlaced) {
+                file.write(content);
+            }
+            return new Part(file.located(), target.located(), WrittenFile.checksumOf(content));
+        } catch (IOException e) {
+            throw target.failed("write", e);
+        }
+    }
+
+    /** Can be repeated after a crash at any point. */
     public static String complete(String directory, ZarrMeta meta, int version, List<Part> parts) {
         ArrayFile path = ArrayFile.of(directory);
-        Storage storage = path.storage();
-        List<Part> staged =
-                parts.stream().filter(part -> !part.file.equals(part.target)).toList();
+        ArrayFolder folder = path.folder(ArrayFolder.Format.ZARR);
+        long size = Shapes.size(meta.chunk()) * ElementCode.parse(meta.code()).width();
+        List<WrittenFile> chunks = parts.stream()
+                .map(part -> new WrittenFile(folder.pathOf(part.file), folder.pathOf(part.target), size, part.checksum))
+                .toList();
+        byte[] json = meta.json(version).getBytes(UTF_8);
         try {
-            List<Part> waiting = Concurrently.map(staged, part -> unlessMoved(storage, part)).stream()
-                    .flatMap(Optional::stream)
-                    .toList();
-            if (!waiting.isEmpty()) {
-                Zarr.begin(directory);
-            }
-            Concurrently.map(waiting, part -> {
-                storage.move(part.file, part.target);
-                return part;
-            });
+            ZarrGroups.requireIndependent(path);
+            ZarrGroups.requireVersion(path, version);
+            long checksum = WrittenFile.checksumOf(Storage.Content.of(json));
+            // Each attempt must find the same name, and no other write.
+            String name =
+                    ArrayFolder.NEW + UUID.nameUUIDFromBytes(chunks.toString().getBytes(UTF_8));
+            path.resolve(name).write(Storage.Content.of(json));
+            new ArrayCommit(folder, new WrittenFile(name, Zarr.metadataName(version), json.length, checksum), chunks)
+                    .run();
+            return directory;
         } catch (IOException e) {
-            throw path.failed("replace the array in", e);
-        }
-        return Zarr.writeMeta(directory, meta, version);
-    }
-
-    /** The checksum tells a chunk that an earlier try has moved from one of the old array whose successor was deleted. */
-    private static Optional<Part> unlessMoved(Storage storage, Part part) throws IOException {
-        if (storage.find(part.file).isPresent()) {
-            return Optional.of(part);
-        }
-        Optional<StoredFile> target = storage.find(part.target);
-        if (target.isEmpty() || checksumOf(storage, target.get()) != part.checksum) {
-            throw new IllegalStateException(ArrayFile.of(part.file) + ", which was to become "
-                    + ArrayFile.of(part.target) + ", has been deleted; save the array again");
-        }
-        return Optional.empty();
-    }
-
-    private static long checksumOf(Storage storage, StoredFile file) throws IOException {
-        try (CheckedInputStream in = new CheckedInputStream(storage.open(file), new CRC32())) {
-            in.transferTo(OutputStream.nullOutputStream());
-            return in.getChecksum().getValue();
+            throw path.notSaved(e);
         }
     }
 }

@@ -56,39 +56,24 @@ public final class Zarr {
         return array.read(ArrayFile.of(chunk.directory()), new Region(from, chunk.shape(), meta.shape()));
     }
 
-    /**
-     * Begins to save an array: takes away the metadata of what is there, so that nobody reads old chunks between new
-     * ones.
-     *
-     * @throws IllegalStateException if a group is there
-     */
+    /** Begins a save that writes its chunks in place, and so fails if there is an array; stored graphs have such tasks. */
     public static String begin(String directory) {
         ArrayFile path = ArrayFile.of(directory);
         try {
-            refuseGroup(path);
-            path.resolve(SECOND).delete();
-            path.resolve(THIRD).delete();
+            StagedZarr.requireWritable(path, false);
             return directory;
         } catch (IOException e) {
-            throw path.failed("replace the array in", e);
+            throw path.notSaved(e);
         }
     }
 
-    static void refuseGroup(ArrayFile path) throws IOException {
-        if (path.resolve(".zgroup").exists() || isGroup(path.resolve(THIRD))) {
-            throw new IllegalStateException(path.url() + " is a Zarr group; save the array under a name in it, such as "
-                    + path.resolve("array"));
-        }
+    static String metadataName(int version) {
+        return version == 2 ? SECOND : THIRD;
     }
 
     /** Whether a directory has the metadata of an array. */
     public static boolean exists(ArrayFile directory) throws IOException {
         return directory.resolve(SECOND).exists() || directory.resolve(THIRD).exists();
-    }
-
-    private static boolean isGroup(ArrayFile metadata) throws IOException {
-        return metadata.exists()
-                && "group".equals(ZarrJson.object(metadata.text()).get("node_type"));
     }
 
     /** Writes a chunk after {@link #begin}. */
@@ -119,12 +104,7 @@ public final class Zarr {
     public static String writeMeta(String directory, ZarrMeta meta, int version) {
         ArrayFile path = ArrayFile.of(directory);
         byte[] json = meta.json(version).getBytes(StandardCharsets.UTF_8);
-        path.resolve(version == 2 ? SECOND : THIRD).write(Storage.Content.of(json));
-        try {
-            path.resolve(version == 2 ? THIRD : SECOND).delete();
-        } catch (IOException e) {
-            throw path.failed("delete the metadata of what was in", e);
-        }
+        path.resolve(metadataName(version)).write(Storage.Content.of(json));
         return directory;
     }
 }

@@ -71,16 +71,22 @@ record ZarrArray(ElementCode code, long[] shape, ChunkGrid grid, ChunkNames name
             return Block.zeros(code.type(), region.shape());
         }
         try {
-            return grid.read(region, (place, part) -> read(directory.resolve(names.of(place)), coding, part));
+            return grid.read(region, (place, part) -> read(directory, names.of(place), part));
         } catch (IOException e) {
             throw directory.failed("read", e);
         }
     }
 
-    private Block read(ArrayFile file, ChunkCoding how, Region part) throws IOException {
+    private Block read(ArrayFile directory, String name, Region part) throws IOException {
+        ArrayFile file = directory.resolve(name);
         try (StoredBytes bytes = file.open()) {
-            return how.read(bytes, part);
+            return coding.read(bytes, part);
         } catch (NoSuchFileException e) {
+            // A commit removes the metadata before it moves a chunk aside, and writes it again last.
+            if (!Zarr.exists(directory) || file.exists()) {
+                throw new IllegalStateException(
+                        directory + " was replaced or deleted while it was read; open it again", e);
+            }
             return fill.everywhere(part.shape());
         } catch (IOException | RuntimeException e) {
             throw new IOException("cannot read " + file + ": " + e.getMessage(), e);

@@ -2,7 +2,7 @@ package io.akkord.image.tile;
 
 import io.akkord.storage.ReadAhead;
 import io.akkord.storage.Storage;
-import io.akkord.storage.store.LocalAccess;
+import io.akkord.storage.store.Guard;
 import java.io.IOException;
 import java.nio.file.Path;
 import javax.imageio.stream.FileImageInputStream;
@@ -21,9 +21,9 @@ final class StoredInput extends ImageInputStreamImpl {
     /** Of a URL or a path. */
     static ImageInputStream open(String name) throws IOException {
         if (!Storage.isUrl(name)) {
-            return new FileImageInputStream(LocalAccess.checked(Path.of(name)).toFile());
+            return new FileImageInputStream(Guard.checked(Path.of(name)).toFile());
         }
-        Storage storage = Storage.guardedUnlessLocal(name);
+        Storage storage = Storage.guarded();
         return new StoredInput(new ReadAhead(storage, storage.stat(name)));
     }
 

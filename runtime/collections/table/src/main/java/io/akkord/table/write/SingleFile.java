@@ -11,7 +11,6 @@ import io.akkord.table.schema.TableException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
@@ -32,7 +31,7 @@ public record SingleFile(String url, boolean overwrites, String replaced) {
 
     /** Returns true, or throws the reason why the file may not be written. */
     public boolean requireWritable() {
-        Storage storage = storage();
+        Storage storage = Storage.guarded();
         return reporting(() -> {
             TableFormats.whyNotWrite(storage, url).ifPresent(why -> {
                 throw new TableException(why);
@@ -52,7 +51,8 @@ public record SingleFile(String url, boolean overwrites, String replaced) {
         return new SingleFile(
                 url,
                 true,
-                Recorded.value("the version of " + url, () -> reporting(() -> FileVersions.of(storage(), url))));
+                Recorded.value(
+                        "the version of " + url, () -> reporting(() -> FileVersions.of(Storage.guarded(), url))));
     }
 
     public void write(Storage.Content content) {
@@ -71,17 +71,12 @@ public record SingleFile(String url, boolean overwrites, String replaced) {
 
     private boolean create(Storage.Content bytes) throws IOException {
         return overwrites
-                ? FileVersions.replace(storage(), url, replaced, bytes)
-                : storage().createIfAbsent(url, bytes);
-    }
-
-    /** Unlike {@link Storage#unguarded}, this lets a task wait for a bucket. */
-    private static Storage storage() {
-        return Storage.allowing(List.of("*"));
+                ? FileVersions.replace(Storage.guarded(), url, replaced, bytes)
+                : Storage.guarded().createIfAbsent(url, bytes);
     }
 
     private boolean holds(Storage.Content bytes) throws IOException {
-        Storage storage = storage();
+        Storage storage = Storage.guarded();
         try (InputStream stored = storage.open(storage.stat(url))) {
             return checksum(stored::transferTo) == checksum(bytes);
         }

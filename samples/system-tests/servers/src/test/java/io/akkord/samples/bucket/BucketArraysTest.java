@@ -9,8 +9,10 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.array.Block;
 import io.akkord.array.Chunked;
+import io.akkord.array.ChunkedArrays;
 import io.akkord.array.Chunks;
 import io.akkord.array.Create;
+import io.akkord.array.Linear;
 import io.akkord.array.NumpyFiles;
 import io.akkord.array.ZarrArrays;
 import io.akkord.storage.Storage;
@@ -80,6 +82,24 @@ class BucketArraysTest {
     }
 
     @Test
+    void aZarrArrayTakesThePlaceOfAFailedWriteButOverwritesOnlyIfAsked() throws IOException {
+        ChunkedArrays arrays = ChunkedArrays.in(session);
+        String url = bucket + "/grid";
+        Chunked singular = Linear.solve(Create.zeros(2, 2), Create.ones(2, 2));
+        assertThatThrownBy(() ->
+                        arrays.writeZarr(Create.concatenate(0, Create.ones(4, 2).rechunk(2, 2), singular), url))
+                .hasStackTraceContaining("Singular");
+
+        arrays.writeZarr(chunked(numbers(3, 2), 2, 2), url);
+        assertThatThrownBy(() -> arrays.writeZarr(Create.arange(2), url)).hasMessageContaining("overwriting()");
+        assertThat(arrays.compute(arrays.zarr(url))).isEqualTo(numbers(3, 2));
+        arrays.overwriting().writeZarr(Create.arange(2), url);
+
+        assertThat(arrays.compute(arrays.zarr(url)).longs()).containsExactly(0, 1);
+        assertThat(STORAGE.files(url, 9)).hasSize(2);
+    }
+
+    @Test
     void shardsOfZarrPythonAreRead() throws IOException {
         try (ZipFile zip = new ZipFile(OF_PYTHON.resolve("zarr-3.zip").toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {
@@ -104,7 +124,7 @@ class BucketArraysTest {
         session.compute(Task.gather(NumpyFiles.saveStack(chunked(numbers(3, 2), 1, 2), url)));
         assertThat(NumpyFiles.openStack(url).compute(session)).isEqualTo(numbers(3, 2));
 
-        session.compute(Task.gather(NumpyFiles.saveStack(chunked(block, 400, 300), url)));
+        session.compute(Task.gather(NumpyFiles.replaceStack(chunked(block, 400, 300), url)));
 
         assertThat(STORAGE.names(url)).containsExactly("0.npy");
         assertThat(NumpyFiles.open(url + "/0.npy", Chunks.regular(new long[] {400, 300}, 250, 110))

@@ -208,9 +208,10 @@ class BucketImagesTest {
                 .withDirectory(directory.resolve("node"))
                 .withSetting("akkord.files.allow", List.of()))) {
             assertThatThrownBy(() -> worker.compute(images.rasters())).hasMessageContaining("akkord.files.allow");
-            worker.compute(Images.files(local).save(directory.resolve("out"), "png"));
+            assertThatThrownBy(() -> worker.compute(
+                            Images.files(local).onDamage(OnDamage.SKIP).rasters()))
+                    .hasMessageContaining("akkord.files.allow");
         }
-        assertThat(directory.resolve("out/a.png")).isNotEmptyFile();
     }
 
     @Test

@@ -87,7 +87,7 @@ public final class NodeOptions {
             names = "--allow-files",
             split = ",",
             paramLabel = "FOLDER|URL",
-            description = "Allows the table and bag APIs to read and write below these directories or URLs, where *"
+            description = "Allows all collections to read and write below these directories or URLs, where *"
                     + " allows every location. Default: no location.")
     private List<String> allowFiles = new ArrayList<>();
 

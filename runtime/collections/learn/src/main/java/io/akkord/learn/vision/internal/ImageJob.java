@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Predicts the images of a partition and returns their rows. Each image is drawn as soon as its result is known.
+ * Predicts the images of a partition and returns their rows. Each image is drawn as soon as its result is known, into
+ * directories that the caller has found empty or may overwrite.
  *
  * @param root the directory whose subdirectories the written files keep
  * @param drawings the directory for photos with their results, or the empty string
@@ -69,10 +70,10 @@ public record ImageJob<T>(ImageModel<T> model, Report<T> report, String root, St
         }
         report.rows(value).forEach(cells -> rows.add(new Processed<>(result.name(), cells, "")));
         if (!drawings.isEmpty()) {
-            report.drawn(image, value).write(target(drawings, image, ".jpg"));
+            report.drawn(image, value).replace(target(drawings, image, ".jpg"));
         }
         if (!masks.isEmpty() && value instanceof Mask mask) {
-            Image.of(image.name(), mask.raster()).write(target(masks, image, ".png"));
+            Image.of(image.name(), mask.raster()).replace(target(masks, image, ".png"));
         }
     }
 
