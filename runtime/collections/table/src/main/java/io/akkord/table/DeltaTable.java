@@ -58,7 +58,8 @@ public final class DeltaTable {
 
     /**
      * Deletes the data files that the table has not needed for its retention period, which is seven days unless the table
-     * property {@code delta.deletedFileRetentionDuration} sets another. It also deletes expired entries of the log.
+     * property {@code delta.deletedFileRetentionDuration} sets another. It also deletes expired change files, deletion
+     * vectors and entries of the log.
      * Readers and writers that began within the retention period are not affected.
      *
      * @return the number of data files deleted

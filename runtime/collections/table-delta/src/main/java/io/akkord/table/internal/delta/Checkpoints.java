@@ -1,10 +1,14 @@
 package io.akkord.table.internal.delta;
 
 import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.delta.statistics.StructStatistics;
+import io.akkord.table.schema.TableException;
 import io.akkord.table.source.parquet.MappedParquet;
 import io.akkord.table.source.parquet.TableField;
+import io.akkord.table.value.SqlType;
 import io.delta.kernel.data.FilteredColumnarBatch;
 import io.delta.kernel.engine.FileReadResult;
 import io.delta.kernel.engine.ParquetHandler;
@@ -19,11 +23,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
-/** Reads checkpoints for the kernel. DuckDB turns the wanted actions into a temporary JSON file, which is then read like a commit. */
-record Checkpoints(DeltaLog log, Workspace workspace) implements ParquetHandler {
+/**
+ * Reads checkpoints for the kernel. DuckDB turns the wanted actions into a temporary JSON file, which is then read like a commit.
+ *
+ * @param structs is given if the checkpoints have no statistics as JSON, which is all that the kernel reads
+ */
+record Checkpoints(DeltaLog log, Workspace workspace, Optional<StructStatistics> structs) implements ParquetHandler {
     @Override
     public CloseableIterator<FileReadResult> readParquetFiles(
             CloseableIterator<FileStatus> files, StructType schema, Optional<Predicate> hint) {
@@ -34,15 +44,9 @@ record Checkpoints(DeltaLog log, Workspace workspace) implements ParquetHandler 
         List<TableField> fields = new DeltaSchema("none").fields(schema);
         try {
             Path json = workspace.newFile(".json");
-            workspace.execute("COPY (SELECT %s FROM (%s) WHERE true IN (%s)) TO %s (FORMAT json)"
-                    .formatted(
-                            Sql.list(
-                                    fields.size(),
-                                    i -> "c" + i + " AS "
-                                            + Sql.name(fields.get(i).name())),
-                            MappedParquet.read(workspace, log.find(path), fields),
-                            Sql.list(fields.size(), i -> "c" + i + " IS NOT NULL"),
-                            Sql.text(json)));
+            if (!copyWithStructs(log.find(path), fields, json)) {
+                copy(log.find(path), fields, i -> "c" + i, json);
+            }
             return new LogActions(new DeltaLog(Storage.unguarded(), json.toString()), log.spellings())
                     .readJsonFiles(
                             Utils.singletonCloseableIterator(FileStatus.of(DeltaLog.ROOT, Files.size(json), 0)),
@@ -52,6 +56,40 @@ record Checkpoints(DeltaLog log, Workspace workspace) implements ParquetHandler 
         } catch (IOException | SQLException e) {
             throw log.failure(new IllegalStateException("the checkpoint " + path, e));
         }
+    }
+
+    /** Returns false if no statistics are to be converted, or they are of columns whose types have changed since. */
+    private boolean copyWithStructs(StoredFile file, List<TableField> fields, Path json) throws IOException {
+        int add = fields.stream().map(TableField::name).toList().indexOf("add");
+        if (structs.isEmpty()
+                || add < 0
+                || fields.get(add).children().stream()
+                        .noneMatch(member -> member.name().equals("stats"))) {
+            return false;
+        }
+        List<TableField> members = new ArrayList<>(fields.get(add).children());
+        members.add(TableField.of(StructStatistics.FIELD, structs.get().type(), TableField.Reading.EXACT));
+        List<TableField> wider = new ArrayList<>(fields);
+        wider.set(add, TableField.nested("add", SqlType.Kind.STRUCT, members));
+        try {
+            copy(file, wider, i -> i == add ? structs.get().withJson("c" + i) : "c" + i, json);
+            return true;
+        } catch (SQLException | TableException otherTypes) {
+            return false;
+        }
+    }
+
+    private void copy(StoredFile file, List<TableField> fields, IntFunction<String> value, Path json)
+            throws IOException, SQLException {
+        workspace.execute("COPY (SELECT %s FROM (%s) WHERE true IN (%s)) TO %s (FORMAT json)"
+                .formatted(
+                        Sql.list(
+                                fields.size(),
+                                i -> value.apply(i) + " AS "
+                                        + Sql.name(fields.get(i).name())),
+                        MappedParquet.read(workspace, file, fields),
+                        Sql.list(fields.size(), i -> "c" + i + " IS NOT NULL"),
+                        Sql.text(json)));
     }
 
     @Override

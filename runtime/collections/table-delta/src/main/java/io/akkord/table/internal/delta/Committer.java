@@ -3,6 +3,7 @@ package io.akkord.table.internal.delta;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.api.internal.Surroundings;
+import io.akkord.storage.StoredFile;
 import io.akkord.storage.store.Concurrently;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Workspace;
@@ -33,6 +34,7 @@ public final class Committer {
     private final DeltaWrite write;
     private final List<LoggedCommit> history = new ArrayList<>();
     private boolean hasSeenFiles;
+    private boolean needsCheckpoint;
 
     private Committer(Change change) {
         this.change = change;
@@ -49,6 +51,9 @@ public final class Committer {
             } catch (TableException e) {
                 rethrowOutage(e);
             }
+        }
+        if (committer.needsCheckpoint) {
+            CheckpointWriter.writeAfter(change.write(), result.get().version());
         }
         return result.get();
     }
@@ -76,14 +81,24 @@ public final class Committer {
                 conflictIn(write.location()) + what + ". Nothing was committed, so run the write again");
     }
 
+    /** How the message begins if the log has expired during a write. */
+    static String expiryIn(String location) {
+        return "The log of the Delta table " + location + " no longer reaches back to the start of this write";
+    }
+
+    private TableException expired() {
+        return new TableException(
+                expiryIn(write.location()) + ", which may or may not have been committed; check the table"
+                        + " before you write the rows again, and keep delta.logRetentionDuration longer than any write");
+    }
+
     private Optional<DeltaCommit> tryNextVersion(DeltaLog log, Workspace workspace) throws IOException, SQLException {
         long latest = log.latest();
-        if (log.earliest() > write.since() + history.size() + 1) {
-            throw new TableException(
-                    "The log of the Delta table " + write.location() + " no longer reaches back to the start of this"
-                            + " write, which may or may not have been committed; check the table before you write the rows again");
+        long unread = write.since() + history.size() + 1;
+        if (log.oldestFrom(unread) > unread) {
+            throw expired();
         }
-        history.addAll(LoggedCommit.after(write.since() + history.size(), log));
+        history.addAll(LoggedCommit.after(unread - 1, log));
         Optional<DeltaCommit> own = history.stream()
                 .flatMap(commit -> commit.resultOf(write.id()).stream())
                 .findFirst();
@@ -107,7 +122,12 @@ public final class Committer {
         if (!log.create(result.version(), actions(log, result, removed))) {
             return Optional.empty();
         }
-        state.ifPresent(before -> CheckpointWriter.writeIfDue(before, result.version(), write));
+        // The version may have been free only because its commit had expired meanwhile, and then no reader sees this
+        // one.
+        if (latest >= 0 && log.storage().find(log.urlOfCommit(latest)).isEmpty()) {
+            throw expired();
+        }
+        needsCheckpoint = state.isPresent() && CheckpointWriter.isDue(state.get(), result.version());
         return Optional.of(result);
     }
 
@@ -179,21 +199,26 @@ public final class Committer {
         }
     }
 
-    /** A commit that listed a missing file would make the table unreadable. */
+    /** A commit that listed a missing or incomplete file would make the table unreadable. */
     private void requireNewFiles(DeltaLog log) throws IOException {
         if (!hasSeenFiles) {
-            List<String> urls = change.newFiles().stream()
-                    .map(file -> log.dataUrl(file.path()))
-                    .toList();
-            int missing = Concurrently.map(urls, url -> log.storage().find(url).isPresent())
-                    .indexOf(false);
-            if (missing >= 0) {
-                throw new TableException(
-                        "The new file " + urls.get(missing) + " is missing, so nothing was committed. It was"
-                                + " deleted, or the workers do not share the directory of the table");
-            }
+            Concurrently.map(change.newFiles(), file -> requireComplete(file, log));
             hasSeenFiles = true;
         }
+    }
+
+    private static StoredFile requireComplete(LoggedFile file, DeltaLog log) throws IOException {
+        String url = log.dataUrl(file.path());
+        StoredFile found = log.storage()
+                .find(url)
+                .orElseThrow(
+                        () -> new TableException("The new file " + url + " is missing, so nothing was committed. It was"
+                                + " deleted, or the workers do not share the directory of the table"));
+        if (found.size() != file.bytes()) {
+            throw new TableException("The new file " + url + " has " + found.size() + " bytes instead of "
+                    + file.bytes() + ", so nothing was committed; check the store, and run the write again");
+        }
+        return found;
     }
 
     private List<ObjectNode> actions(DeltaLog log, DeltaCommit result, List<LoggedFile> removed) throws IOException {

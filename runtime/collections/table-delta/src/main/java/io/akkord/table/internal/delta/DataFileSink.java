@@ -7,10 +7,10 @@ import io.akkord.table.engine.Sink;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.internal.delta.files.DataFileNames;
+import io.akkord.table.internal.delta.statistics.FileStatistics;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.stage.Output;
-import io.akkord.table.value.Names;
 import io.akkord.table.value.SqlType;
 import io.delta.kernel.types.ArrayType;
 import io.delta.kernel.types.DataType;
@@ -35,7 +35,6 @@ import java.util.Optional;
 public record DataFileSink(DeltaWrite write, TableDefinition table, List<Check> checks)
         implements Sink<List<LoggedFile>>, Output<List<LoggedFile>, List<LoggedFile>> {
     private static final String OPTIONS = "FORMAT parquet, COMPRESSION snappy, FILE_SIZE_BYTES '256MiB', RETURN_STATS";
-    private static final int INDEXED_COLUMNS = 32;
 
     /** A condition in SQL over the table's columns, and the error if it is not true. */
     public record Check(String condition, String message) {}
@@ -70,7 +69,7 @@ public record DataFileSink(DeltaWrite write, TableDefinition table, List<Check> 
         List<LoggedFile> files = new ArrayList<>();
         for (Written each : written) {
             if (workspace.produced(each.rows) > 0) {
-                files.add(store(each, partition));
+                files.add(store(workspace, each, partition));
             }
         }
         return List.copyOf(files);
@@ -91,13 +90,13 @@ public record DataFileSink(DeltaWrite write, TableDefinition table, List<Check> 
         RowCast logical = new RowCast(write.location(), schema, StructField::getName);
         RowCast physical = new RowCast(write.location(), schema, schema::physicalName);
         List<Column> own = table.columns();
-        List<StructField> stored = storedFields();
+        List<StructField> stored = table.storedFields();
         List<String> items = new ArrayList<>();
         for (StructField field : stored) {
             String value = schema.isMapped() ? physical.column(field, own) : Sql.name(field.getName());
             items.add((items.isEmpty() ? checked(value) : value) + " AS " + Sql.name(schema.physicalName(field)));
         }
-        List<String> keys = keyFields().stream().map(this::keyText).toList();
+        List<String> keys = table.keyFields().stream().map(this::keyText).toList();
         String options = OPTIONS + (schema.isMapped() ? ", FIELD_IDS {" + fieldIds(stored) + "}" : "");
         if (!keys.isEmpty()) {
             // The hash keeps values apart that differ only in letter case, which a scratch directory may ignore.
@@ -117,20 +116,6 @@ public record DataFileSink(DeltaWrite write, TableDefinition table, List<Check> 
             checked = RowCast.unless("(" + check.condition + "\n) IS NOT TRUE", Sql.text(check.message), checked);
         }
         return checked;
-    }
-
-    private List<StructField> storedFields() {
-        List<String> keys = table.partitionColumns();
-        return table.schema().fields().stream()
-                .filter(field -> Names.indexOf(field.getName(), keys) < 0)
-                .toList();
-    }
-
-    private List<StructField> keyFields() {
-        StructType struct = table.schema();
-        return table.partitionColumns().stream()
-                .map(key -> struct.at(Names.indexOf(key, struct.fieldNames())))
-                .toList();
     }
 
     /** The text of a partition value in the log, between two marks that keep the engine from interpreting it. */
@@ -181,29 +166,25 @@ public record DataFileSink(DeltaWrite write, TableDefinition table, List<Check> 
         return Sql.list(parts.entrySet(), part -> part.getKey() + ": {" + part.getValue() + "}");
     }
 
-    private LoggedFile store(Written written, int partition) throws IOException {
+    private LoggedFile store(Workspace workspace, Written written, int partition) throws IOException, SQLException {
         DeltaSchema schema = table.mapping();
         Map<String, String> values = new LinkedHashMap<>();
-        for (StructField key : keyFields()) {
+        for (StructField key : table.keyFields()) {
             String marked = String.valueOf(written.keys.get("#" + values.size()));
             values.put(schema.physicalName(key), marked.substring(1, marked.length() - 1));
         }
         String path = (values.isEmpty() || ignoresCase() ? "" : DataFileNames.folders(values))
                 + DataFileNames.newName(write.time(), partition);
         Storage.guarded().write(write.location() + "/" + path, Storage.Content.of(written.file));
+        String statistics = new FileStatistics(workspace, written.file, written.rows, written.statistics)
+                .of(table.indexedColumns());
         Files.delete(written.file);
-        int indexed =
-                table.properties().path("delta.dataSkippingNumIndexedCols").asInt(INDEXED_COLUMNS);
-        List<Column> described = storedFields().stream()
-                .limit(indexed < 0 ? Integer.MAX_VALUE : indexed)
-                .map(field -> new Column(schema.physicalName(field), schema.sqlType(field.getDataType())))
-                .toList();
         return new LoggedFile(
                 path.replace("%", "%25"),
                 values,
                 written.bytes,
                 write.time(),
-                Optional.of(FileStatistics.of(written.rows, described, written.statistics)),
+                Optional.of(statistics),
                 Optional.empty());
     }
 

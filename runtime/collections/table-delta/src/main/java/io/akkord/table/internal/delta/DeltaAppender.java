@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Appends one batch of a stream. The version that it has read shows whether the batch was committed before. If another attempt
@@ -90,12 +91,13 @@ record DeltaAppender(
                         Optional.of(new Change.Transaction(application, version)))));
     }
 
-    /** A conflict passes, because the next attempt reads the table anew. So does a lack of memory or of scratch space. */
+    /** A conflict or an expired log passes, because the next attempt reads the table anew. So does a lack of memory or of scratch space. */
     private static <T> T run(String location, Step<T> step) throws IOException, SQLException {
         try (Workspace workspace = Workspace.open()) {
             return step.run(workspace);
         } catch (TableException e) {
-            if (String.valueOf(e.getMessage()).startsWith(Committer.conflictIn(location))) {
+            if (Stream.of(Committer.conflictIn(location), Committer.expiryIn(location))
+                    .anyMatch(String.valueOf(e.getMessage())::startsWith)) {
                 throw new IOException(e.getMessage(), e);
             }
             Committer.rethrowOutage(e);

@@ -46,7 +46,7 @@ public record DeltaDestination(String location, boolean mayCreate) implements De
 
     public static Commit<DeltaCommit> find(DeltaWrite write) throws IOException {
         DeltaLog log = write.openLog();
-        long first = Math.max(write.version(), log.earliest() - 1);
+        long first = log.oldestFrom(write.version() + 1) - 1;
         return LoggedCommit.after(first, log).stream()
                 .flatMap(commit -> commit.resultOf(write.id()).stream())
                 .findFirst()
@@ -62,7 +62,7 @@ public record DeltaDestination(String location, boolean mayCreate) implements De
     /** Later commits are what a table is for, so they count only if the write has replaced all rows or has read the table. */
     public static boolean hasCommit(DeltaWrite write, long version) throws IOException {
         DeltaLog log = write.openLog();
-        if (version > log.latest() || version < log.earliest()) {
+        if (version > log.latest() || version < log.oldestFrom(version)) {
             return version <= log.latest();
         }
         LoggedCommit own = LoggedCommit.read(version, log.commitFile(version), log);

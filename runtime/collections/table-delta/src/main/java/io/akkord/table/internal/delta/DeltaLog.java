@@ -1,11 +1,14 @@
 package io.akkord.table.internal.delta;
 
+import static io.akkord.table.internal.delta.files.LogListing.prefix;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.store.Concurrently;
+import io.akkord.table.internal.delta.files.LogListing;
 import io.akkord.table.internal.lake.LibraryErrors;
 import io.akkord.table.internal.lake.SeekableFile;
 import io.akkord.table.schema.TableException;
@@ -22,19 +25,16 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The files of one Delta table. Its log is listed once, so later commits are not seen. For one thread. */
+/** The files of one Delta table. Commits after the first look at its log are not seen. For one thread. */
 final class DeltaLog {
     /** What the kernel is told in place of the table's URL, which it would escape and normalize by Hadoop's rules. */
     static final String ROOT = "akkord:/table";
 
     static final String FOLDER = ROOT + "/_delta_log/";
 
-    private static final Pattern COMMIT = Pattern.compile("0{2}\\d{18}\\.json");
     private static final Pattern ABSOLUTE = Pattern.compile("/|[a-zA-Z][-+.\\w]*:/");
     private static final int HEAD_BYTES = 256 << 10;
     private static final int KEPT_HEADS = 128;
@@ -42,65 +42,40 @@ final class DeltaLog {
 
     private final Storage storage;
     private final String location;
-    private final NavigableMap<String, StoredFile> listed = new TreeMap<>();
+    private final LogListing listing;
     private final Map<StoredFile, byte[]> heads = new HashMap<>();
     private final Map<String, String> spellings = new HashMap<>();
-    private boolean isListed;
 
     DeltaLog(Storage storage, String location) {
         this.storage = storage;
         this.location = location;
+        this.listing = new LogListing(storage, location + "/_delta_log");
     }
 
     String location() {
         return location;
     }
 
-    /** Returns the files of the log, by the paths that the kernel has for them. */
-    NavigableMap<String, StoredFile> files() throws IOException {
-        if (!isListed) {
-            list();
-            if (hasGap()) {
-                // A listing of a directory may miss a file that appears meanwhile, and yet see the next one.
-                long last = latest();
-                list();
-                listed.tailMap(FOLDER + prefix(last + 1)).clear();
-            }
-        }
-        return listed;
-    }
-
-    private void list() throws IOException {
-        storage.files(location + "/_delta_log", 1).forEach(file -> listed.put(FOLDER + file.name(), file));
-        isListed = true;
-    }
-
-    private boolean hasGap() throws IOException {
-        return latest() - earliest() + 1
-                > listed.values().stream().filter(DeltaLog::isCommit).count();
+    LogListing listing() {
+        return listing;
     }
 
     /** The newest version, or -1 if there is no table. */
     long latest() throws IOException {
-        return firstCommitIn(files().descendingMap(), -1);
+        return listing.latest();
     }
 
-    /** The oldest version whose commit is still in the log, or 0 if there is no table. */
-    long earliest() throws IOException {
-        return firstCommitIn(files(), 0);
-    }
-
-    private static long firstCommitIn(Map<String, StoredFile> files, long otherwise) {
-        return files.values().stream()
-                .filter(DeltaLog::isCommit)
+    /** Returns this version, unless its commit has expired, and then the oldest that is still in the log. */
+    long oldestFrom(long version) throws IOException {
+        return listing.from(version).tailMap(prefix(version)).values().stream()
+                .filter(LogListing::isCommit)
+                .mapToLong(LogListing::versionOf)
                 .findFirst()
-                .map(DeltaLog::number)
-                .orElse(otherwise);
+                .orElse(version);
     }
 
-    /** How the names of the log's files for a version begin. */
-    static String prefix(long version) {
-        return String.format(Locale.ROOT, "%020d", version);
+    String urlOfCommit(long version) {
+        return urlOf(prefix(version) + ".json");
     }
 
     String urlOf(String name) {
@@ -113,7 +88,7 @@ final class DeltaLog {
 
     /** Returns false if another writer has taken the version. */
     boolean create(long version, List<? extends JsonNode> actions) throws IOException {
-        return storage.createIfAbsent(urlOf(prefix(version) + ".json"), out -> {
+        return storage.createIfAbsent(urlOfCommit(version), out -> {
             for (JsonNode action : actions) {
                 out.write(JSON.writeValueAsBytes(action));
                 out.write('\n');
@@ -131,7 +106,8 @@ final class DeltaLog {
         return spellings.getOrDefault(path, path);
     }
 
-    SnapshotImpl snapshot(long version, KernelEngine engine) {
+    SnapshotImpl snapshot(long version, KernelEngine engine) throws IOException {
+        listing.reachCheckpointOf(version);
         try {
             SnapshotImpl snapshot = (SnapshotImpl)
                     TableManager.loadSnapshot(ROOT).atVersion(version).build(engine);
@@ -143,35 +119,50 @@ final class DeltaLog {
     }
 
     long version(Optional<Long> wanted) throws IOException {
-        List<StoredFile> commits = commits();
-        long first = number(commits.get(0));
-        long last = number(commits.get(commits.size() - 1));
-        long version = wanted.orElse(last);
-        if (version < first || version > last) {
+        requireTable();
+        long version = wanted.orElse(latest());
+        if (version < 0 || version > latest() || oldestFrom(version) > version) {
             throw new TableException("The Delta table %s has no version %d; its log has the versions %d to %d"
-                    .formatted(location, version, first, last));
+                    .formatted(location, version, oldestFrom(0), latest()));
         }
         return version;
     }
 
     /** Goes by the times in the commits, which unlike those of their files survive copying the table. */
     long versionAt(Instant time) throws IOException {
+        long version = lastVersionUntil(time, this::timeOf);
+        if (version < 0) {
+            throw new TableException("The Delta table %s has no version at %s; its log begins at %s"
+                    .formatted(location, time, timeOf(commits().getFirst())));
+        }
+        return version;
+    }
+
+    /** Returns the last version that is known to be at least so old, or -1. */
+    long lastVersionUntil(long millis) throws IOException {
+        return lastVersionUntil(Instant.ofEpochMilli(millis), this::timeOrFileTimeOf);
+    }
+
+    private long lastVersionUntil(Instant time, Concurrently.Request<StoredFile, Instant> clock) throws IOException {
         List<StoredFile> commits = commits();
         int low = 0;
         int high = commits.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (timeOf(commits.get(middle)).isAfter(time)) {
+            if (clock.apply(commits.get(middle)).isAfter(time)) {
                 high = middle;
             } else {
                 low = middle + 1;
             }
         }
-        if (low == 0) {
-            throw new TableException("The Delta table %s has no version at %s; its log begins at %s"
-                    .formatted(location, time, timeOf(commits.get(0))));
-        }
-        return number(commits.get(low - 1));
+        return low == 0 ? -1 : LogListing.versionOf(commits.get(low - 1));
+    }
+
+    Instant timeOrFileTimeOf(StoredFile commit) throws IOException {
+        Optional<Instant> recorded = recordedTime(new SeekableFile(storage, commit, new byte[0]));
+        return recorded.isPresent()
+                ? recorded.get()
+                : storage.lastModified(commit).orElse(Instant.MAX);
     }
 
     /**
@@ -232,21 +223,16 @@ final class DeltaLog {
         return JSON.readerFor(JsonNode.class).readValues(commit);
     }
 
+    /** Lists the whole log. */
     private List<StoredFile> commits() throws IOException {
-        List<StoredFile> commits =
-                files().values().stream().filter(DeltaLog::isCommit).toList();
-        if (commits.isEmpty()) {
+        requireTable();
+        return listing.from(0).values().stream().filter(LogListing::isCommit).toList();
+    }
+
+    private void requireTable() throws IOException {
+        if (latest() < 0) {
             throw new TableException(location + " is not a Delta table: it has no _delta_log directory with commits");
         }
-        return commits;
-    }
-
-    private static boolean isCommit(StoredFile file) {
-        return COMMIT.matcher(file.name()).matches();
-    }
-
-    private static long number(StoredFile commit) {
-        return Long.parseLong(commit.name().replace(".json", ""));
     }
 
     /** Returns the URL for the path of a data file, which the log has as a URI. */
@@ -255,12 +241,31 @@ final class DeltaLog {
         return ABSOLUTE.matcher(recorded).lookingAt() ? SeekableFile.urlOf(path) : location + "/" + path;
     }
 
+    /** Files are compared by their names alone, so that no other spelling of a path can make a needed file look unknown. */
+    String nameOf(String recorded) {
+        return lastName(dataUrl(recorded));
+    }
+
+    static String nameOf(StoredFile file) {
+        return lastName(file.url());
+    }
+
+    private static String lastName(String url) {
+        return url.substring(url.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
+    }
+
+    StoredFile delete(StoredFile file) throws IOException {
+        storage.delete(file.url());
+        return file;
+    }
+
     StoredFile find(String kernelPath) throws IOException {
-        // It only saves listing the log, and may already name a checkpoint that the listing lacks.
-        if (kernelPath.equals(FOLDER + "_last_checkpoint")) {
+        // The listing has used it, and by now it may name a checkpoint that the listing lacks.
+        if (kernelPath.equals(FOLDER + LogListing.LAST_CHECKPOINT)) {
             throw new FileNotFoundException(kernelPath);
         }
-        StoredFile known = listed.get(kernelPath);
+        StoredFile known =
+                kernelPath.startsWith(FOLDER) ? listing.known().get(kernelPath.substring(FOLDER.length())) : null;
         return known != null
                 ? known
                 : storage.stat(
@@ -272,13 +277,13 @@ final class DeltaLog {
     /** The kernel reads the commits twice, from the last back to a checkpoint, so they are fetched ahead and kept. */
     SeekableFile open(String kernelPath) throws IOException {
         StoredFile file = find(kernelPath);
-        if (isCommit(file) && !heads.containsKey(file)) {
+        if (LogListing.isCommit(file) && !heads.containsKey(file)) {
             if (heads.size() > KEPT_HEADS) {
                 heads.clear();
             }
-            List<StoredFile> ahead = listed.headMap(kernelPath, true).descendingMap().values().stream()
+            List<StoredFile> ahead = listing.known().headMap(file.name(), true).descendingMap().values().stream()
                     .takeWhile(earlier -> !earlier.name().contains(".checkpoint."))
-                    .filter(DeltaLog::isCommit)
+                    .filter(LogListing::isCommit)
                     .limit(Concurrently.REQUESTS)
                     .toList();
             Iterator<byte[]> fetched = Concurrently.map(ahead, commit -> storage.read(commit, 0, HEAD_BYTES))

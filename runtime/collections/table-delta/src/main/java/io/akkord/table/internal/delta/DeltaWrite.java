@@ -46,7 +46,7 @@ public record DeltaWrite(String location, String id, long since, long version, l
                 location,
                 first.map(DeltaWrite::id)
                         .orElseGet(() -> Surroundings.uniqueId().toString()),
-                Math.max(Math.min(since, version), log.earliest() - 1),
+                log.oldestFrom(Math.min(since, version) + 1) - 1,
                 version,
                 Surroundings.timestamp());
     }

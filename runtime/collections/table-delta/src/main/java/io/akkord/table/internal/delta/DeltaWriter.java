@@ -19,6 +19,7 @@ import io.akkord.table.query.Runner;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Names;
+import io.akkord.table.value.SqlType;
 import io.akkord.table.write.WriteOptions;
 import io.akkord.table.write.WriteOptions.Condition;
 import io.akkord.table.write.WriteOptions.Mode;
@@ -134,13 +135,27 @@ public final class DeltaWriter implements DeltaWrites {
                     "A new row has no value for the key " + key
                             + ", so it can match no row; filter such rows out, or append them"));
         }
-        for (Column column : options.mode() == Mode.MERGE ? table.columns() : List.<Column>of()) {
-            if (Names.indexOf(column.name(), Names.of(columns)) < 0) {
-                throw new TableException("A merge replaces whole rows, but the new rows lack the column "
-                        + column.name() + "; add it, if necessary as NULL");
-            }
+        if (options.mode() == Mode.MERGE) {
+            requireAllFields(RowCast.structOf(table.columns()), RowCast.structOf(columns), "");
         }
         return checks;
+    }
+
+    /** Values of another kind are left to the cast, which accepts only NULL for them. */
+    private static void requireAllFields(SqlType own, SqlType given, String prefix) {
+        for (int i = 0; own.kind() == given.kind() && i < own.children().size(); i++) {
+            if (own.kind() != SqlType.Kind.STRUCT) {
+                requireAllFields(own.child(i), given.child(i), prefix);
+                continue;
+            }
+            String path = prefix + own.names().get(i);
+            int position = Names.indexOf(own.names().get(i), given.names());
+            if (position < 0) {
+                throw new TableException("A merge replaces whole rows, but the new rows lack the column " + path
+                        + "; add it, if necessary as NULL");
+            }
+            requireAllFields(own.child(i), given.child(position), path + ".");
+        }
     }
 
     /** An empty column of a CSV file is text only for want of values. Numbers would silently be compared as texts in it. */

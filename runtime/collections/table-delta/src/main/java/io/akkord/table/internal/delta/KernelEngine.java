@@ -1,6 +1,5 @@
 package io.akkord.table.internal.delta;
 
-import io.akkord.table.engine.Workspace;
 import io.delta.kernel.defaults.engine.DefaultExpressionHandler;
 import io.delta.kernel.defaults.engine.DefaultFileSystemClient;
 import io.delta.kernel.engine.Engine;
@@ -13,9 +12,9 @@ import java.util.Optional;
 /**
  * The kernel's default engine, without its Parquet reader, which needs Hadoop.
  *
- * @param workspace needed only to read checkpoints
+ * @param checkpoints needed only to replay a log
  */
-record KernelEngine(DeltaLog log, Optional<Workspace> workspace) implements Engine {
+record KernelEngine(DeltaLog log, Optional<Checkpoints> checkpoints) implements Engine {
     @Override
     public ExpressionHandler getExpressionHandler() {
         return new DefaultExpressionHandler();
@@ -33,6 +32,6 @@ record KernelEngine(DeltaLog log, Optional<Workspace> workspace) implements Engi
 
     @Override
     public ParquetHandler getParquetHandler() {
-        return new Checkpoints(log, workspace.orElseThrow());
+        return checkpoints.orElseThrow();
     }
 }

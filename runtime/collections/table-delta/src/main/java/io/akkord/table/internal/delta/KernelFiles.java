@@ -20,8 +20,13 @@ record KernelFiles(DeltaLog log) implements FileIO {
 
     @Override
     public CloseableIterator<FileStatus> listFrom(String path) throws IOException {
-        return Utils.toCloseableIterator(log.files().tailMap(path).entrySet().iterator())
-                .map(file -> FileStatus.of(file.getKey(), file.getValue().size(), 0));
+        return Utils.toCloseableIterator(log.listing()
+                        .recent()
+                        .tailMap(path.substring(path.lastIndexOf('/') + 1))
+                        .entrySet()
+                        .iterator())
+                .map(file -> FileStatus.of(
+                        DeltaLog.FOLDER + file.getKey(), file.getValue().size(), 0));
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.akkord.table.internal.lake.SeekableFile;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,9 +20,16 @@ import java.util.Optional;
  *
  * @param info its action {@code commitInfo}
  * @param added the paths of its new files
- * @param removed the paths of the files that it has removed, each with the time
+ * @param removals its actions {@code remove}
+ * @param changeFiles the paths of its files for the change data feed
  */
-record LoggedCommit(long version, JsonNode info, List<String> added, Map<String, Long> removed, boolean changesData) {
+record LoggedCommit(
+        long version,
+        JsonNode info,
+        List<String> added,
+        List<JsonNode> removals,
+        List<String> changeFiles,
+        boolean changesData) {
     static final String VACUUM = "VACUUM START";
 
     /** Marks a write that has replaced all rows, or whose rows were computed from the table. */
@@ -41,7 +47,8 @@ record LoggedCommit(long version, JsonNode info, List<String> added, Map<String,
     static LoggedCommit read(long version, StoredFile file, DeltaLog log) throws IOException {
         JsonNode info = MissingNode.getInstance();
         List<String> added = new ArrayList<>();
-        Map<String, Long> removed = new HashMap<>();
+        List<JsonNode> removals = new ArrayList<>();
+        List<String> changeFiles = new ArrayList<>();
         boolean changesData = false;
         try (MappingIterator<JsonNode> actions =
                 DeltaLog.actionsIn(new SeekableFile(log.storage(), file, new byte[0]))) {
@@ -54,13 +61,14 @@ record LoggedCommit(long version, JsonNode info, List<String> added, Map<String,
                 } else if (action.hasNonNull("add")) {
                     added.add(LogActions.escaped(change.path("path").asText()));
                 } else if (change.isObject()) {
-                    removed.put(
-                            LogActions.escaped(change.path("path").asText()),
-                            change.path("deletionTimestamp").asLong());
+                    removals.add(((ObjectNode) change).retain("path", "deletionTimestamp", "deletionVector"));
+                } else if (action.hasNonNull("cdc")) {
+                    changeFiles.add(
+                            LogActions.escaped(action.path("cdc").path("path").asText()));
                 }
             }
         }
-        return new LoggedCommit(version, info, added, removed, changesData);
+        return new LoggedCommit(version, info, added, removals, changeFiles, changesData);
     }
 
     /** Returns the action {@code commitInfo} for the next version. Its time is later than that of the last, whatever the clocks say. */
@@ -98,7 +106,7 @@ record LoggedCommit(long version, JsonNode info, List<String> added, Map<String,
                         metrics.path("numOutputRows").asLong(),
                         metrics.path("numDeletedRows").asLong(),
                         added.size(),
-                        removed.size()))
+                        removals.size()))
                 .filter(any -> info.path("txnId").asText().equals(id));
     }
 

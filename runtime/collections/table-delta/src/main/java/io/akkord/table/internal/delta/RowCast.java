@@ -51,9 +51,14 @@ final class RowCast {
 
     /** Returns the value of a field, of rows whose columns are addressed by their positions. */
     String column(StructField field, List<Column> columns) {
-        List<SqlType> types =
-                columns.stream().map(column -> SqlType.parse(column.type())).toList();
-        return member(field, SqlType.nested(SqlType.Kind.STRUCT, Names.of(columns), types), i -> "#" + (i + 1), "");
+        return member(field, structOf(columns), i -> "#" + (i + 1), "");
+    }
+
+    static SqlType structOf(List<Column> columns) {
+        return SqlType.nested(
+                SqlType.Kind.STRUCT,
+                Names.of(columns),
+                columns.stream().map(column -> SqlType.parse(column.type())).toList());
     }
 
     private String member(StructField field, SqlType values, IntFunction<String> access, String prefix) {

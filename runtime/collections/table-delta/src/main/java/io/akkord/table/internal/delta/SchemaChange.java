@@ -55,15 +55,7 @@ final class SchemaChange {
                 .map(key -> names.get(Names.require(key, names, "the table of new rows")))
                 .toList();
         ObjectNode schema = startsAfresh ? struct() : former.orElseThrow().schemaJson();
-        extend(
-                schema,
-                SqlType.nested(
-                        SqlType.Kind.STRUCT,
-                        names,
-                        columns.stream()
-                                .map(column -> SqlType.parse(column.type()))
-                                .toList()),
-                "");
+        extend(schema, RowCast.structOf(columns), "");
         if (!startsAfresh && schema.equals(former.orElseThrow().schemaJson())) {
             return former.orElseThrow();
         }

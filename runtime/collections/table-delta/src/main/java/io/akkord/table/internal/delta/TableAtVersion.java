@@ -1,16 +1,24 @@
 package io.akkord.table.internal.delta;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.delta.statistics.StructStatistics;
+import io.delta.kernel.data.ColumnarBatch;
 import io.delta.kernel.data.FilteredColumnarBatch;
 import io.delta.kernel.data.Row;
 import io.delta.kernel.defaults.internal.json.JsonUtils;
+import io.delta.kernel.engine.FileReadResult;
 import io.delta.kernel.internal.InternalScanFileUtils;
 import io.delta.kernel.internal.ScanImpl;
 import io.delta.kernel.internal.SnapshotImpl;
 import io.delta.kernel.internal.TableConfig;
 import io.delta.kernel.internal.actions.AddFile;
+import io.delta.kernel.internal.util.Utils;
+import io.delta.kernel.types.StringType;
+import io.delta.kernel.types.StructType;
 import io.delta.kernel.utils.CloseableIterator;
+import io.delta.kernel.utils.FileStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,10 +34,19 @@ final class TableAtVersion {
     private final KernelEngine engine;
     private final SnapshotImpl snapshot;
 
-    TableAtVersion(DeltaLog log, long version, Workspace workspace) {
+    TableAtVersion(DeltaLog log, long version, Workspace workspace) throws IOException {
         this.log = log;
-        this.engine = new KernelEngine(log, Optional.of(workspace));
-        this.snapshot = log.snapshot(version, engine);
+        this.snapshot = log.snapshot(
+                version, new KernelEngine(log, Optional.of(new Checkpoints(log, workspace, Optional.empty()))));
+        TableDefinition table = definition();
+        this.engine = new KernelEngine(
+                log,
+                Optional.of(new Checkpoints(
+                        log,
+                        workspace,
+                        table.hasOnlyStructStatistics()
+                                ? Optional.of(new StructStatistics(table.indexedColumns()))
+                                : Optional.empty())));
     }
 
     TableDefinition definition() {
@@ -86,6 +103,23 @@ final class TableAtVersion {
         forEachRow(
                 () -> snapshot.getCreateCheckpointIterator(engine),
                 row -> action.accept(TableDefinition.parse(JsonUtils.rowToJson(row))));
+    }
+
+    /** Passes on the paths of the files that hold the actions of a V2 checkpoint. */
+    void forEachSidecar(StoredFile checkpoint, Consumer<String> action) throws IOException {
+        StructType schema = new StructType().add("sidecar", new StructType().add("path", StringType.STRING));
+        CloseableIterator<FileStatus> file = Utils.singletonCloseableIterator(
+                FileStatus.of(DeltaLog.FOLDER + checkpoint.name(), checkpoint.size(), 0));
+        CloseableIterator<ColumnarBatch> batches = checkpoint.name().endsWith(".json")
+                ? engine.getJsonHandler().readJsonFiles(file, schema, Optional.empty())
+                : engine.getParquetHandler()
+                        .readParquetFiles(file, schema, Optional.empty())
+                        .map(FileReadResult::getData);
+        forEachRow(() -> batches.map(batch -> new FilteredColumnarBatch(batch, Optional.empty())), row -> {
+            if (!row.isNullAt(0)) {
+                action.accept(row.getStruct(0).getString(0));
+            }
+        });
     }
 
     private void forEachRow(Supplier<CloseableIterator<FilteredColumnarBatch>> source, Consumer<Row> action)

@@ -3,11 +3,15 @@ package io.akkord.table.internal.delta;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.akkord.table.internal.delta.statistics.IndexedColumns;
 import io.akkord.table.schema.Column;
 import io.akkord.table.source.parquet.TableField;
+import io.akkord.table.value.Names;
+import io.akkord.table.value.SqlType;
 import io.delta.kernel.defaults.internal.json.JsonUtils;
 import io.delta.kernel.internal.SnapshotImpl;
 import io.delta.kernel.internal.types.DataTypeJsonSerDe;
+import io.delta.kernel.types.StructField;
 import io.delta.kernel.types.StructType;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -99,6 +103,39 @@ public record TableDefinition(Protocol protocol, String metadata) {
 
     boolean isEnabled(String property) {
         return Boolean.parseBoolean(properties().path(property).asText());
+    }
+
+    /** The columns that data files hold. */
+    List<StructField> storedFields() {
+        List<String> keys = partitionColumns();
+        return schema().fields().stream()
+                .filter(field -> Names.indexOf(field.getName(), keys) < 0)
+                .toList();
+    }
+
+    List<StructField> keyFields() {
+        StructType struct = schema();
+        return partitionColumns().stream()
+                .map(key -> struct.at(Names.indexOf(key, struct.fieldNames())))
+                .toList();
+    }
+
+    /** The columns and struct fields that get statistics, by their names in the files. */
+    SqlType indexedColumns() {
+        DeltaSchema mapping = mapping();
+        return new IndexedColumns(properties(), mapping::physicalName, mapping::sqlType).of(storedFields());
+    }
+
+    boolean hasStructStatistics() {
+        return isEnabled("delta.checkpoint.writeStatsAsStruct");
+    }
+
+    boolean hasOnlyStructStatistics() {
+        return hasStructStatistics()
+                && properties()
+                        .path("delta.checkpoint.writeStatsAsJson")
+                        .asText()
+                        .equalsIgnoreCase("false");
     }
 
     DeltaSchema mapping() {

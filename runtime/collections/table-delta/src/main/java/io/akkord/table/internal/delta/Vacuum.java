@@ -9,6 +9,7 @@ import io.akkord.table.engine.Workspace;
 import io.akkord.table.internal.delta.files.DataFileNames;
 import io.akkord.table.schema.TableException;
 import io.delta.kernel.internal.TableConfig;
+import io.delta.kernel.internal.actions.DeletionVectorDescriptor;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -16,23 +17,23 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Deletes the data files that no version within the retention period has, and the expired part of the log.
+ * Deletes the data files, change files and deletion vectors that no version within the retention period has, and the expired part of the log.
  *
  * <p>It lists the files, and then announces itself with the commit that directly follows the version by which it has judged them.
  * A write whose uncommitted files are in the list has begun before that commit, so it sees the commit and starts again.
  */
 public final class Vacuum {
+    private static final String CHANGES = "_change_data/";
+
     /** Where writers put data: into the table's directory, those of partitions, or those with a random prefix. */
     private static final Pattern DATA =
-            Pattern.compile("(?s)(?:(?:[^/=]+=[^/]*|\\p{Alnum}{1,2})/)*[^/._][^/]*\\.parquet");
-
-    private static final Pattern CHECKPOINT = Pattern.compile("\\d{20}\\.checkpoint\\.parquet");
+            Pattern.compile("(?s)(?:" + CHANGES + ")?(?:(?:[^/=]+=[^/]*|\\p{Alnum}{1,2})/)*[^/._][^/]*\\.parquet"
+                    + "|(?:\\p{Alnum}+/)?deletion_vector_[-\\p{XDigit}]{36}\\.bin");
 
     private final DeltaLog log;
     private final TableAtVersion state;
@@ -46,7 +47,7 @@ public final class Vacuum {
         this.retention = given.map(Duration::toMillis).orElse(tableRetention);
     }
 
-    /** An effect that does no harm if it is repeated. Returns the number of data files that it has deleted. */
+    /** An effect that does no harm if it is repeated. Returns the number of files that it has deleted, without those of the log. */
     public static long run(DeltaWrite write, Optional<Duration> retention, boolean isForced)
             throws IOException, SQLException {
         List<StoredFile> files = dataFiles(write.openLog());
@@ -60,8 +61,8 @@ public final class Vacuum {
                 ObjectNode info = LoggedCommit.newInfo(vacuum.log, vacuum.state.definition(), LoggedCommit.VACUUM, now);
                 List<StoredFile> unneeded = vacuum.unneeded(files, now, times);
                 if (unneeded.isEmpty() || vacuum.announce(info)) {
-                    Concurrently.map(unneeded, file -> delete(vacuum.log, file));
-                    vacuum.expireLog(now);
+                    Concurrently.map(unneeded, vacuum.log::delete);
+                    new LogCleanup(vacuum.log, vacuum.state, now).run(Integer.MAX_VALUE);
                     return unneeded.size();
                 }
             } catch (TableException e) {
@@ -96,19 +97,15 @@ public final class Vacuum {
         }
     }
 
-    /** Files are compared by their names alone, so that no other spelling of a path can make a needed file look unknown. */
-    private static String nameOf(String url) {
-        return url.substring(url.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
-    }
-
     /** @param times caches when the files of other programs were written */
     private List<StoredFile> unneeded(List<StoredFile> files, long now, Map<StoredFile, Long> times)
             throws IOException {
-        Map<String, Long> neededUntil = neededUntil(now - retention);
+        Map<String, Long> neededUntil = neededUntil(
+                now, files.stream().anyMatch(file -> file.url().startsWith(log.location() + "/" + CHANGES)));
         List<StoredFile> unneeded = new ArrayList<>();
         List<StoredFile> foreign = new ArrayList<>();
         for (StoredFile file : files) {
-            Optional<Long> time = Optional.ofNullable(neededUntil.get(nameOf(file.url())))
+            Optional<Long> time = Optional.ofNullable(neededUntil.get(DeltaLog.nameOf(file)))
                     .or(() -> DataFileNames.startOfWrite(file.name()));
             if (time.isEmpty()) {
                 foreign.add(file);
@@ -129,38 +126,47 @@ public final class Vacuum {
         return unneeded;
     }
 
-    /** For each file that the log names, returns when it was removed from the table. */
-    private Map<String, Long> neededUntil(long cutoff) throws IOException {
+    /** For each file that the log names, returns when it was removed from the table or, for a change file, committed. */
+    private Map<String, Long> neededUntil(long now, boolean hasChangeFiles) throws IOException {
         Map<String, Long> times = new HashMap<>();
-        state.forEachAction(action -> {
-            JsonNode file = action.path(action.hasNonNull("add") ? "add" : "remove");
-            if (file.isObject()) {
-                times.merge(
-                        nameOf(log.dataUrl(file.path("path").asText())),
-                        file.path("deletionTimestamp").asLong(Long.MAX_VALUE),
-                        Math::max);
-            }
-        });
-        if (retention > tableRetention) {
-            // Checkpoints forget a removal after the table's own period, but the commits still have it.
-            long first = lastVersionUntil(cutoff);
-            if (first < log.earliest() && log.earliest() > 0) {
+        state.forEachAction(action -> note(action.path(action.hasNonNull("add") ? "add" : "remove"), times));
+        // Checkpoints forget a removal after the table's own period, and never name a change file.
+        if (retention > tableRetention || hasChangeFiles) {
+            long first = log.lastVersionUntil(now - Math.max(retention, tableRetention));
+            if (first < 0 && log.oldestFrom(0) > 0 && retention > tableRetention) {
                 throw new TableException("The log of the Delta table " + log.location() + " does not reach back "
                         + Duration.ofMillis(retention).toHours() + " hours; choose a shorter period");
             }
-            for (LoggedCommit commit : LoggedCommit.after(first, log)) {
-                commit.removed().forEach((path, time) -> times.merge(nameOf(log.dataUrl(path)), time, Math::max));
+            for (LoggedCommit commit : LoggedCommit.after(Math.max(first, log.oldestFrom(0) - 1), log)) {
+                commit.removals().forEach(removal -> note(removal, times));
+                JsonNode time = commit.info().path("timestamp");
+                if (time.isIntegralNumber()) {
+                    commit.changeFiles().forEach(path -> times.merge(log.nameOf(path), time.asLong(), Math::max));
+                }
             }
         }
         return times;
     }
 
-    /** Returns -1 if the log begins later, or does not tell. */
-    private long lastVersionUntil(long time) throws IOException {
-        boolean isCovered = log.timeOf(log.earliest())
-                .filter(first -> first.toEpochMilli() <= time)
-                .isPresent();
-        return isCovered ? log.versionAt(Instant.ofEpochMilli(time)) : -1;
+    /** Several data files may share the file of their deletion vectors, which stays as long as any of them needs it. */
+    private void note(JsonNode file, Map<String, Long> times) {
+        if (!file.isObject()) {
+            return;
+        }
+        long time = file.path("deletionTimestamp").asLong(Long.MAX_VALUE);
+        times.merge(log.nameOf(LogActions.escaped(file.path("path").asText())), time, Math::max);
+        JsonNode vector = file.path("deletionVector");
+        if (vector.isObject()
+                && !vector.path("storageType").asText().equals(DeletionVectorDescriptor.INLINE_DV_MARKER)) {
+            String path = new DeletionVectorDescriptor(
+                            vector.path("storageType").asText(),
+                            vector.path("pathOrInlineDv").asText(),
+                            Optional.empty(),
+                            0,
+                            0)
+                    .getAbsolutePath(DeltaLog.ROOT);
+            times.merge(log.nameOf(LogActions.escaped(path)), time, Math::max);
+        }
     }
 
     private boolean announce(ObjectNode info) throws IOException {
@@ -168,36 +174,5 @@ public final class Vacuum {
                 .put("defaultRetentionMillis", Long.toString(tableRetention))
                 .put("specifiedRetentionMillis", Long.toString(retention));
         return log.create(log.latest() + 1, List.of(LoggedCommit.action(info)));
-    }
-
-    /** Deletes the log before its last expired checkpoint, oldest first, so that what remains has no gap. */
-    private void expireLog(long now) throws IOException {
-        if (!state.setting(TableConfig.EXPIRED_LOG_CLEANUP_ENABLED)) {
-            return;
-        }
-        long expired = lastVersionUntil(
-                now - Math.max(state.setting(TableConfig.LOG_RETENTION), Math.max(retention, tableRetention)));
-        Optional<StoredFile> kept = log
-                .files()
-                .headMap(DeltaLog.FOLDER + DeltaLog.prefix(expired + 1), false)
-                .descendingMap()
-                .values()
-                .stream()
-                .filter(file -> CHECKPOINT.matcher(file.name()).matches())
-                .findFirst();
-        if (kept.isPresent()) {
-            String end = DeltaLog.FOLDER
-                    + kept.get().name().substring(0, kept.get().name().indexOf('.'));
-            for (StoredFile file : log.files()
-                    .subMap(DeltaLog.FOLDER + DeltaLog.prefix(0), end)
-                    .values()) {
-                delete(log, file);
-            }
-        }
-    }
-
-    private static boolean delete(DeltaLog log, StoredFile file) throws IOException {
-        log.storage().delete(file.url());
-        return true;
     }
 }

@@ -235,7 +235,7 @@ public class DeltaConcurrencyTest extends WithDeltaTable {
 
         DeltaTable.forPath(tables, url()).vacuum();
 
-        assertThat(new DeltaLog(Storage.unguarded(), url()).earliest()).isEqualTo(2);
+        assertThat(new DeltaLog(Storage.unguarded(), url()).oldestFrom(0)).isEqualTo(2);
         assertThat(rows(url())).containsExactly("[1]", "[2]", "[3]");
     }
 

@@ -13,6 +13,7 @@ import io.akkord.table.TableWriter;
 import io.akkord.table.Tables;
 import io.akkord.table.format.DeltaCommit;
 import io.akkord.table.format.TableVersion;
+import io.akkord.table.internal.delta.files.LogListing;
 import io.akkord.table.internal.statement.SqlSession;
 import io.akkord.table.internal.statement.StatementResult;
 import io.akkord.table.schema.Column;
@@ -23,6 +24,8 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,7 +167,7 @@ class DeltaWritesTest extends WithDeltaTable {
                 .containsExactly(
                         "{'id': 1, 's': {'a': 1, 'b': NULL}, 'discount': NULL, 'seen': NULL}",
                         "{'id': 2, 's': {'a': 2, 'b': x}, 'discount': NULL, 'seen': '2026-01-01 00:00:00'}");
-        assertThat(Files.readString(folder.resolve("_delta_log/" + DeltaLog.prefix(1) + ".json")))
+        assertThat(Files.readString(folder.resolve("_delta_log/" + LogListing.prefix(1) + ".json")))
                 .contains("\"writerFeatures\":[\"appendOnly\",\"invariants\",\"timestampNtz\"]");
         assertThatThrownBy(() -> writing("SELECT 9 AS discount").append().delta(url()))
                 .hasMessageContaining("has no values yet");
@@ -232,7 +235,7 @@ class DeltaWritesTest extends WithDeltaTable {
 
         assertThat(rows(url(), "SELECT a, b[1].x, c['k'].y FROM {0} ORDER BY a"))
                 .containsExactly("[7, null, null]", "[8, 1, 2]", "[9, null, null]");
-        assertThat(Files.readString(folder.resolve("_delta_log/" + DeltaLog.prefix(1) + ".json")))
+        assertThat(Files.readString(folder.resolve("_delta_log/" + LogListing.prefix(1) + ".json")))
                 .contains("maxColumnId\":\"9\"");
     }
 
@@ -252,7 +255,7 @@ class DeltaWritesTest extends WithDeltaTable {
         writing("SELECT 3 AS n").merge("n").delta(url());
 
         assertThat(rows(url())).containsExactly("[2]", "[3]");
-        assertThat(Files.readString(folder.resolve("_delta_log/" + DeltaLog.prefix(1) + ".json")))
+        assertThat(Files.readString(folder.resolve("_delta_log/" + LogListing.prefix(1) + ".json")))
                 .contains("\"path\":\"a b.parquet\"", "\"cardinality\":2");
     }
 
@@ -283,7 +286,7 @@ class DeltaWritesTest extends WithDeltaTable {
                 metadata("'delta.enableInCommitTimestamps':'true'", column),
                 "{'commitInfo':{'inCommitTimestamp':9000000000000}}");
         row.append().delta(url());
-        assertThat(Files.readString(folder.resolve("_delta_log/" + DeltaLog.prefix(6) + ".json")))
+        assertThat(Files.readString(folder.resolve("_delta_log/" + LogListing.prefix(6) + ".json")))
                 .startsWith("{\"commitInfo\":{\"inCommitTimestamp\":9000000000001");
     }
 
@@ -505,6 +508,51 @@ class DeltaWritesTest extends WithDeltaTable {
         DeltaTable.forPath(tables, url()).delete("id in {0}", List.of(5, 9));
 
         assertThat(rows(url())).containsExactly("[2, 1]", "[6, 1]", "[8, null]");
+    }
+
+    @Test
+    void aMergeNeedsEveryFieldOfAStruct() {
+        String full = "{'city': 'Ulm', 'zip': '89073'}";
+        String row = "SELECT 1 AS id, %s AS home, [%s] AS former, MAP {'a': %s} AS others";
+        writing(row.formatted(full, full, full)).delta(url());
+        String part = "{'city': 'Bonn'}";
+
+        Map.of(
+                        "home.zip",
+                        row.formatted(part, full, full),
+                        "former.zip",
+                        row.formatted(full, part, full),
+                        "others.zip",
+                        row.formatted(full, full, part))
+                .forEach((field, rows) -> assertThatThrownBy(
+                                () -> writing(rows).merge("id").delta(url()))
+                        .hasMessageContaining("lack the column " + field));
+        writing(row.formatted("NULL", full, "{'ZIP': NULL, 'city': 'Bonn'}"))
+                .merge("id")
+                .delta(url());
+
+        assertThat(rows(url(), "SELECT home, former[1].zip, others['a'].city FROM {0}"))
+                .containsExactly("[null, 89073, Bonn]");
+    }
+
+    @Test
+    void aNewFileOfAnotherSizeIsNotCommitted() throws Exception {
+        writing("SELECT 1 AS n").delta(url());
+        DeltaWrite write = DeltaWrite.begin(url(), Optional.empty(), false);
+        DeltaWrite.Base base = DeltaWrite.base(write, List.of());
+        Files.write(folder.resolve("cut.parquet"), new byte[3]);
+        LoggedFile file = new LoggedFile("cut.parquet", Map.of(), 300, 1, Optional.empty(), Optional.empty());
+        Change change = new Change(
+                write,
+                base,
+                base.table().orElseThrow(),
+                Change.Operation.WRITE,
+                Map.of(),
+                List.of(file),
+                Change.Removal.ALL);
+
+        assertThatThrownBy(() -> Committer.commit(change)).hasMessageContaining("3 bytes instead of 300");
+        assertThat(rows(url())).containsExactly("[1]");
     }
 
     @Test

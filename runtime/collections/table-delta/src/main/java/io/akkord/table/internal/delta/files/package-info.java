@@ -1,4 +1,4 @@
-/** The names of the data files that Akkord writes into Delta tables. Nothing here has state. */
+/** Names and lists the files of a Delta table. */
 @NullMarked
 package io.akkord.table.internal.delta.files;
 
