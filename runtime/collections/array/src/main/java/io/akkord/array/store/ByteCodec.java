@@ -3,6 +3,7 @@ package io.akkord.array.store;
 import io.airlift.compress.lz4.Lz4Decompressor;
 import io.airlift.compress.zstd.ZstdDecompressor;
 import io.airlift.compress.zstd.ZstdInputStream;
+import io.akkord.array.internal.blosc.Blosc;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

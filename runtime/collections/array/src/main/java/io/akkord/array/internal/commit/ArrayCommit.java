@@ -8,6 +8,7 @@ import io.akkord.storage.store.Concurrently;
 import io.akkord.storage.store.LocalStore;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Permissions;
+import io.akkord.storage.store.Retries;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -68,7 +69,7 @@ public final class ArrayCommit {
                 check(files, wasInterrupted);
             }
         } catch (IOException e) {
-            throw wasInterrupted ? e : after(e, _ -> lock.release());
+            throw wasInterrupted ? e : after(e, lock::release);
         }
         if (!isDone) {
             swap(files, wasInterrupted);
@@ -129,7 +130,7 @@ public final class ArrayCommit {
             folder.sync(Stream.of(head.target()));
         } catch (IOException e) {
             boolean hasNewFiles = isVacated;
-            throw canUndo ? after(e, _ -> undo(hasNewFiles)) : e;
+            throw canUndo ? after(e, () -> undo(hasNewFiles)) : e;
         }
     }
 
@@ -216,10 +217,10 @@ public final class ArrayCommit {
     }
 
     /** An interrupted task does nothing more, because its next attempt may already be running. */
-    private static IOException after(IOException failure, Step<IOException> repair) {
+    private static IOException after(IOException failure, Retries.Action repair) {
         try {
             if (!Thread.currentThread().isInterrupted()) {
-                repair.run(failure);
+                repair.run();
             }
         } catch (IOException e) {
             failure.addSuppressed(e);

@@ -1,4 +1,4 @@
-package io.akkord.array.store;
+package io.akkord.array.internal.blosc;
 
 /**
  * BloscLZ, a form of FastLZ: literal runs, and copies of what was already written. A control byte below 32 is a run's

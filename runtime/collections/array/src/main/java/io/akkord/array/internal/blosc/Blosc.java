@@ -1,4 +1,4 @@
-package io.akkord.array.store;
+package io.akkord.array.internal.blosc;
 
 import io.airlift.compress.Decompressor;
 import io.airlift.compress.lz4.Lz4Decompressor;
@@ -15,7 +15,7 @@ import java.util.zip.Inflater;
  * Unpacks a buffer of Blosc 1: a header, and blocks whose bytes or bits were sorted by their place in the element
  * before each was compressed, in one piece or in one for each byte of an element (README_CHUNK_FORMAT of c-blosc).
  */
-final class Blosc {
+public final class Blosc {
 
     private static final int HEADER = 16;
     private static final int FORMAT = 2;
@@ -43,7 +43,7 @@ final class Blosc {
         blockLength = stored.getInt(8);
     }
 
-    static byte[] decode(byte[] bytes) throws IOException {
+    public static byte[] decode(byte[] bytes) throws IOException {
         try {
             return new Blosc(bytes).decode();
         } catch (IndexOutOfBoundsException | ArithmeticException | NegativeArraySizeException e) {

@@ -1,4 +1,4 @@
-package io.akkord.array.store;
+package io.akkord.array.internal.blosc;
 
 /** Undoes what makes numbers easier to compress: bytes, or bits, sorted by their place in the element. */
 final class Shuffle {
