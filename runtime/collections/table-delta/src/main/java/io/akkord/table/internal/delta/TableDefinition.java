@@ -126,16 +126,17 @@ public record TableDefinition(Protocol protocol, String metadata) {
         return new IndexedColumns(properties(), mapping::physicalName, mapping::sqlType).of(storedFields());
     }
 
+    /** Spark writes the structs unless it is told not to, so a table that turns off only the JSON has them. */
     boolean hasStructStatistics() {
-        return isEnabled("delta.checkpoint.writeStatsAsStruct");
+        return isEnabled("delta.checkpoint.writeStatsAsStruct") || hasOnlyStructStatistics();
     }
 
     boolean hasOnlyStructStatistics() {
-        return hasStructStatistics()
-                && properties()
-                        .path("delta.checkpoint.writeStatsAsJson")
-                        .asText()
-                        .equalsIgnoreCase("false");
+        return isDisabled("delta.checkpoint.writeStatsAsJson") && !isDisabled("delta.checkpoint.writeStatsAsStruct");
+    }
+
+    private boolean isDisabled(String property) {
+        return properties().path(property).asText().equalsIgnoreCase("false");
     }
 
     DeltaSchema mapping() {
