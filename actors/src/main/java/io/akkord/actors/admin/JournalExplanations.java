@@ -57,7 +57,7 @@ public final class JournalExplanations {
         CurrentEventsByPersistenceIdQuery journal =
                 PersistenceQuery.get(system).getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, readJournal);
         String id = GraphHistories.idOf(graph);
-        Stages.detach(Source.range(0, (int) ((lastEvent - firstEvent) / STRETCH))
+        var _ = Stages.detach(Source.range(0, (int) ((lastEvent - firstEvent) / STRETCH))
                         .flatMapConcat(n -> journal.currentEventsByPersistenceId(
                                 id, firstEvent + n * STRETCH, Math.min(lastEvent, firstEvent + (n + 1) * STRETCH - 1)))
                         .runWith(Sink.fold(new Reading(task, present), this::add), system))

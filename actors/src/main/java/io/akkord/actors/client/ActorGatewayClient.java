@@ -35,7 +35,7 @@ final class ActorGatewayClient extends GatewayClient {
         super(RealClientRuntime.INSTANCE, patience, pass);
         this.patience = patience;
         this.gateways = new ActorGateways(system, gateways, this::refuse);
-        Stages.detach(system.getWhenTerminated()).thenRun(this::askAgain);
+        Stages.whenDone(system.getWhenTerminated(), this::askAgain);
     }
 
     @Override
@@ -60,7 +60,7 @@ final class ActorGatewayClient extends GatewayClient {
 
     void moveTo(ActorSystem<?> system, List<ActorRef<GatewayCommand>> others) {
         gateways = new ActorGateways(system, others, this::refuse);
-        Stages.detach(system.getWhenTerminated()).thenRun(this::askAgain);
+        Stages.whenDone(system.getWhenTerminated(), this::askAgain);
         delegates.values().forEach(each -> each.moveTo(system, gateways.guarded()));
     }
 
@@ -72,7 +72,7 @@ final class ActorGatewayClient extends GatewayClient {
 
     /** There will be no other actor system after the present one. */
     void endWithSystem() {
-        Stages.detach(system().getWhenTerminated()).thenRun(() -> end("the actor system of this session has ended"));
+        Stages.whenDone(system().getWhenTerminated(), () -> end("the actor system of this session has ended"));
     }
 
     ActorSystem<?> system() {

@@ -105,7 +105,7 @@ public final class DirectConnections implements Extension, OtherProtocol {
     private DirectConnections(ActorSystem<?> system) {
         this.resolver = ActorRefResolver.get(system);
         this.system = system;
-        Stages.detach(system.getWhenTerminated()).thenAccept(done -> close());
+        Stages.whenDone(system.getWhenTerminated(), () -> close());
     }
 
     private void later(Duration delay, Runnable task) {
@@ -158,7 +158,7 @@ public final class DirectConnections implements Extension, OtherProtocol {
                                     (graph, task) -> Optional.empty(),
                                     MOST_OF_A_CLIENT));
             own.speakToo(this);
-            Stages.detach(system.getWhenTerminated()).thenAccept(done -> own.close());
+            Stages.whenDone(system.getWhenTerminated(), () -> own.close());
             start(host.get(), own.port(), handshake);
         } catch (IOException e) {
             system.log().info("this client has no direct connections to coordinators: {}", e.toString());

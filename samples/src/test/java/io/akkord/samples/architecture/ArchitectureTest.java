@@ -184,7 +184,7 @@ class ArchitectureTest {
                                 || method.getName().equals("runWith"))
                         && !method.getName().equals("runAll")
                         && method.getOrigin().getMethodCallsFromSelf().stream()
-                                .noneMatch(other -> other.getName().matches("detach|minimalCompletionStage")),
+                                .noneMatch(other -> other.getName().matches("detach|whenDone|minimalCompletionStage")),
                 "io\\.akkord\\.samples\\..*"));
     }
 

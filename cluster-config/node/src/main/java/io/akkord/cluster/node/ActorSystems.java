@@ -146,7 +146,7 @@ final class ActorSystems {
             HeapReserve.retry(system::terminate);
             LOG.error("the actor system is ended because of an error in one of its threads", error);
         });
-        Stages.detach(system.getWhenTerminated()).thenRun(() -> FatalErrors.forget(system));
+        Stages.whenDone(system.getWhenTerminated(), () -> FatalErrors.forget(system));
     }
 
     /** Akka itself would log the settings with their passwords. */

@@ -100,7 +100,7 @@ public final class AkkordExtension implements Extension {
         NodeStatus vitals = new NodeStatus();
         HttpSettings.read(plan.config())
                 .map(settings -> AkkordNode.openPort(settings, plan, vitals))
-                .ifPresent(port -> Stages.detach(system.getWhenTerminated()).thenRun(port::close));
+                .ifPresent(port -> Stages.whenDone(system.getWhenTerminated(), port::close));
         SystemMembership membership = SystemMembership.begin(system, plan);
         ClusterAccess access =
                 start(system, plan, Preflight.withVersion(plan, actors, false).reportingTo(vitals), membership);
@@ -118,7 +118,7 @@ public final class AkkordExtension implements Extension {
                 () -> CompletableFuture.runAsync(node::close, CLOSER).thenApply(closed -> Done.getInstance());
         CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "akkord", end);
         // A system may be set to end without such phases.
-        Stages.detach(system.getWhenTerminated()).thenRunAsync(node::close, CLOSER);
+        Stages.whenDone(system.getWhenTerminated(), () -> CLOSER.execute(node::close));
         return new AkkordExtension(node::access);
     }
 
@@ -132,7 +132,7 @@ public final class AkkordExtension implements Extension {
                 ProcessSpillDirectory.open(plan.settings().storage().spill());
         NodeSettings settings = AkkordNode.withSpill(plan.settings(), spill);
         NodeActors.Host host = actors.host(settings, ProgramClasses.ofThisThread());
-        Stages.detach(system.getWhenTerminated()).whenComplete((done, failure) -> {
+        Stages.whenDone(system.getWhenTerminated(), () -> {
             host.close();
             spill.close();
         });
@@ -148,7 +148,7 @@ public final class AkkordExtension implements Extension {
                         CoordinatedShutdown.PhaseBeforeServiceUnbind(),
                         "akkord-calls",
                         () -> running.endCalls().thenApply(ended -> Done.getInstance()));
-        Stages.detach(system.getWhenTerminated()).thenRun(() -> {
+        Stages.whenDone(system.getWhenTerminated(), () -> {
             running.access().close();
             running.close();
         });

@@ -10,6 +10,11 @@ public final class Stages {
 
     private Stages() {}
 
+    /** Runs an action on a thread of {@link Delays} once the stage has succeeded or failed. */
+    public static void whenDone(CompletionStage<?> stage, Runnable action) {
+        CompletableFuture<?> _ = detach(stage).whenComplete((_, _) -> action.run());
+    }
+
     /** Returns a future with the same outcome, whose callbacks run on a thread of {@link Delays}. */
     public static <T extends @Nullable Object> CompletableFuture<T> detach(CompletionStage<T> stage) {
         CompletableFuture<T> copy = stage.toCompletableFuture().copy();
