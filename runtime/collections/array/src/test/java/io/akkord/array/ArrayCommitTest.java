@@ -187,6 +187,19 @@ class ArrayCommitTest extends Surroundings {
     }
 
     @Test
+    void numberedArraysInADirectoryAreNotTakenForItsChunks() {
+        Chunked numbers = Create.of(Block.of(OLD), Chunks.regular(new long[] {OLD.length}, 1));
+        try (InlineSession session = new InlineSession()) {
+            ChunkedArrays arrays = ChunkedArrays.in(session).overwriting();
+            arrays.writeZarr(numbers, root + "/2024", 2);
+
+            assertThatThrownBy(() -> arrays.writeZarr(numbers, root.toString(), 2))
+                    .hasMessageContaining("it holds 2024/.zarray");
+        }
+        assertThat(Kind.ZARR.read(root + "/2024")).isEqualTo(OLD);
+    }
+
+    @Test
     void aStackThatRelease04BeganToReplaceIsCompleted() throws IOException {
         String folder = root.toString();
         Kind.STACK.stage(folder, OLD, false).run();

@@ -87,7 +87,7 @@ public record ArrayFolder(Storage storage, Location location, Format format) {
             throw new FileAlreadyExistsException(null, null, "it is a file; save to another directory");
         }
         for (String path : format == Format.ZARR ? paths : Set.<String>of()) {
-            if (!format.owns(path) && !("/" + path).contains("/.")) {
+            if (!format.owns(path) && !isIgnored(path)) {
                 throw new FileAlreadyExistsException(
                         null,
                         null,
@@ -101,6 +101,12 @@ public record ArrayFolder(Storage storage, Location location, Format format) {
             throw taken();
         }
         return hasArray;
+    }
+
+    /** Hidden files do not count, unless they show that a directory with the name of a chunk is another array or a group. */
+    private static boolean isIgnored(String path) {
+        return path.startsWith(".")
+                || (path.contains("/.") && !path.endsWith("/.zarray") && !path.endsWith("/.zgroup"));
     }
 
     public static IOException taken() {
