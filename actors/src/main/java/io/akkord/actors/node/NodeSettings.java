@@ -205,7 +205,7 @@ public record NodeSettings(
             return backend.isShared()
                     ? spaceBeside()
                     : spaceBeside(journal, snapshots)
-                            .withBallast(journal.resolveSibling(journal.getFileName() + ".ballast"));
+                            .withBallast(journal.resolveSibling(journal.getFileName() + "-ballast"));
         }
 
         /** On a coordinator's disk, spilling must also leave what it needs to admit new graphs. */

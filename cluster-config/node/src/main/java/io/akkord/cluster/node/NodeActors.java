@@ -49,9 +49,13 @@ interface NodeActors {
             return current;
         }
 
+        boolean isBroken() {
+            return current.filter(Host::isBroken).isPresent();
+        }
+
         /** Returns whether the host was broken. Its tasks and results are then lost, as if its process had ended. */
         boolean replaceIfBroken() {
-            boolean isBroken = current.filter(Host::isBroken).isPresent();
+            boolean isBroken = isBroken();
             if (isBroken) {
                 current.orElseThrow().close();
                 current = factory.get();

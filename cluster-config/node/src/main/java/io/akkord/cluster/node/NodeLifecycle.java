@@ -54,14 +54,19 @@ final class NodeLifecycle {
             ActorSystem<?> system,
             NodeActors.Running running,
             CompletableFuture<Void> cutOff,
+            CompletableFuture<Error> failure,
             Cancellable exitHook,
             Optional<JournalLease> lease) {
+
+        boolean hasFailed() {
+            return failure.isDone();
+        }
 
         /** Completes when this life is over: without a coordinator, or ended by the cluster. */
         CompletableFuture<Object> over() {
             return CompletableFuture.anyOf(
                     cutOff,
-                    FatalErrors.firstOf(system).toCompletableFuture(),
+                    failure,
                     running.orphaned().toCompletableFuture(),
                     running.askedToLeave().toCompletableFuture(),
                     Stages.detach(system.getWhenTerminated()));
@@ -79,6 +84,9 @@ final class NodeLifecycle {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Deque<Long> renewals = new ArrayDeque<>();
     private @Nullable Incarnation life;
+
+    /** Whether the previous life was ended by an error, which a task that runs again might cause once more. */
+    private boolean followsError;
     /** What the latest life runs, or ran: from one to the next goes what clients here wait for. */
     private volatile NodeActors.@Nullable Running latest;
 
@@ -238,6 +246,7 @@ final class NodeLifecycle {
         Incarnation old = present();
         life = null;
         HeapReserve.retry(() -> {
+            followsError = old.hasFailed() || hosts.isBroken();
             old.exitHook().cancel();
             old.running().close();
             ActorSystems.abandon(old.system());
@@ -306,7 +315,7 @@ final class NodeLifecycle {
             joining.joined(system);
             NodeActors.Running running = startActors(system);
             return Optional.of(
-                    new Incarnation(system, running, membership.cutOff(), ActorSystems.atExit(system, close), lease));
+                    new Incarnation(system, running, membership.cutOff(), FatalErrors.firstOf(system).toCompletableFuture(), ActorSystems.atExit(system, close), lease));
         } catch (RuntimeException | OutOfMemoryError e) {
             HeapReserve.awaitRoom();
             ActorSystems.abandon(system);
@@ -333,7 +342,7 @@ final class NodeLifecycle {
     private NodeActors.Running startActors(ActorSystem<?> system) {
         try {
             NodeActors.Running before = latest;
-            if (before != null) {
+            if (followsError) {
                 HeapReserve.beginCalm();
             }
             NodeActors.Running next = before == null
