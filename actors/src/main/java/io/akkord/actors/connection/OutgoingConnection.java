@@ -148,7 +148,7 @@ final class OutgoingConnection implements AutoCloseable {
                 selector.selectedKeys().clear();
                 channel.write(rest);
             }
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
             close();
         }
     }

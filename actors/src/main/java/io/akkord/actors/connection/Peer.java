@@ -1,5 +1,6 @@
 package io.akkord.actors.connection;
 
+import io.akkord.api.internal.memory.HeapReserve;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -192,7 +193,8 @@ final class Peer implements AutoCloseable {
     private void attempt(InetSocketAddress to) {
         try {
             connected(to, OutgoingConnection.connect(to, opening, executor), false);
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            HeapReserve.awaitRoom();
             // Frames go through Akka; if that does not reach the node either, it says so.
             connected(to, null, e instanceof ConnectException);
         }

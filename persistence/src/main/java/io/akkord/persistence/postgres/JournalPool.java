@@ -3,6 +3,7 @@ package io.akkord.persistence.postgres;
 import com.typesafe.config.Config;
 import com.zaxxer.hikari.HikariDataSource;
 import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.database.PostgresDriver;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.LeaseFence;
@@ -113,11 +114,19 @@ public final class JournalPool implements AutoCloseable {
             }
             running++;
         }
-        threads.execute(() -> {
-            for (Runnable next = task; next != null; next = nextTask()) {
+        HeapReserve.retry(() -> threads.execute(() -> runFrom(task)));
+    }
+
+    /** A thread that ended early would keep its place in the pool for good. */
+    private void runFrom(Runnable first) {
+        for (Runnable next = first; next != null; next = nextTask()) {
+            try {
+                HeapReserve.awaitRoom();
                 next.run();
+            } catch (OutOfMemoryError _) {
+                HeapReserve.backOff();
             }
-        });
+        }
     }
 
     private synchronized @Nullable Runnable nextTask() {

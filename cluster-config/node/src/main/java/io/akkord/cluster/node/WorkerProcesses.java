@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigRenderOptions;
 import io.akkord.api.Results;
 import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.cluster.jvm.Interruption;
 import io.akkord.cluster.jvm.RestrictedAccess;
 import io.akkord.cluster.settings.HostPort;
@@ -168,7 +169,7 @@ final class WorkerProcesses implements AutoCloseable {
     /** Not what workers say of their coordinator's end. */
     private void relay(BufferedReader from, Consumer<String> to) {
         try (from) {
-            from.lines().filter(line -> !closing).forEach(to);
+            HeapReserve.retry(() -> from.lines().filter(line -> !closing).forEach(to));
         } catch (IOException | UncheckedIOException ended) {
             // Its keeper tells of that.
         }

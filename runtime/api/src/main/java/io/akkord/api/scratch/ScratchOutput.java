@@ -21,6 +21,9 @@ public final class ScratchOutput extends OutputStream {
         void require(long written, long more) throws ScratchException;
     }
 
+    /** The limit is asked once for so many bytes. */
+    public static final int CHECK_EVERY_BYTES = 1 << 20;
+
     private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
     private final CRC32C crc = new CRC32C();
     private final int mostInMemory;
@@ -29,6 +32,7 @@ public final class ScratchOutput extends OutputStream {
     private final Limit limit;
     private @Nullable BackingFile file;
     private long start;
+    private long allowed;
     private @Nullable ScratchException failure;
 
     /** @param pack null for a file of its own */
@@ -63,7 +67,11 @@ public final class ScratchOutput extends OutputStream {
                 file = pack == null ? new BackingFile(folder.get()) : pack.take(folder);
                 start = file.appended();
             }
-            limit.require(file.appended(), (long) pending.size() + length);
+            long more = (long) pending.size() + length;
+            if (file.appended() + more > allowed) {
+                limit.require(file.appended(), more);
+                allowed = file.appended() + Math.max(more, CHECK_EVERY_BYTES);
+            }
             file.append(pending.toByteArray(), 0, pending.size());
             pending.reset();
             file.append(bytes, from, length);

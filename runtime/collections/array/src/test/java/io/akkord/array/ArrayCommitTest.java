@@ -200,6 +200,19 @@ class ArrayCommitTest extends Surroundings {
     }
 
     @Test
+    void replacingAStackDeletesNoFileThatOnlyHasANumberAsItsName() throws IOException {
+        String folder = root.toString();
+        Kind.STACK.stage(folder, OLD, false).run();
+        Path yearly = Files.copy(root.resolve("0.npy"), root.resolve("2024.npy"));
+        List<String> parts = List.of(Stack.writeReplacement(folder, Block.of(new long[] {9})));
+
+        assertThatThrownBy(() -> Stack.complete(folder, parts)).hasMessageContaining("2024.npy");
+
+        assertThat(yearly).exists();
+        assertThat(root.resolve("2.npy")).exists();
+    }
+
+    @Test
     void aStackThatRelease04BeganToReplaceIsCompleted() throws IOException {
         String folder = root.toString();
         Kind.STACK.stage(folder, OLD, false).run();

@@ -166,12 +166,17 @@ final class StepSearch {
                 .flatMap(read -> load(read.owner(), caller.site().type()).filter(root::contains).stream()
                         .flatMap(owner -> code.apply(owner).file().stream())
                         .flatMap(file -> file.valuesOf(read.name()).stream()))
-                .filter(value -> !createsOperation(caller, value));
+                .filter(value -> !createsOperation(caller, value))
+                // The constructor of a field's value has run before.
+                .flatMap(value -> value.name().equals("<init>") ? callbacksOf(caller, value) : Stream.of(value));
         return Stream.concat(
                 own.calls().stream()
                         .filter(call -> call.isIn(caller.site().method()))
                         .filter(call -> (mayHaveSteps(call.owner()) || isShared(call))
-                                && runsInPlace(caller, call, new HashSet<>())),
+                                && runsInPlace(caller, call, new HashSet<>()))
+                        .flatMap(call -> call.name().equals("<init>")
+                                ? Stream.concat(Stream.of(call), callbacksOf(caller, call))
+                                : Stream.of(call)),
                 inFields);
     }
 
@@ -203,9 +208,6 @@ final class StepSearch {
     /** The methods that a call may reach besides the one that it names. */
     private Stream<Callee> dispatched(Visit caller, ClassFile.Call call, Callee named) {
         Class<?> owner = load(call.owner(), caller.site().type()).orElseThrow();
-        if (call.name().equals("<init>")) {
-            return named.visit().depth() == 0 ? callbacksOf(owner) : Stream.empty();
-        }
         boolean isSuperCall = owner == caller.site().type().getSuperclass()
                 && call.isIn(call.name())
                 && named.methods().stream().noneMatch(method -> Modifier.isAbstract(method.getModifiers()));
@@ -222,19 +224,17 @@ final class StepSearch {
     }
 
     /** A new object may be handed to the JDK, or be called through one of its interfaces, such as {@code Supplier}. */
-    private Stream<Callee> callbacksOf(Class<?> type) {
-        if (Operation.class.isAssignableFrom(type)) {
-            return Stream.empty();
-        }
-        return Stream.of(type.getInterfaces())
+    private Stream<ClassFile.Call> callbacksOf(Visit caller, ClassFile.Call constructor) {
+        return load(constructor.owner(), caller.site().type())
+                .filter(type -> root.contains(type) && !Operation.class.isAssignableFrom(type))
+                .stream()
+                .flatMap(type -> Stream.of(type.getInterfaces()))
                 .filter(parent ->
                         parent.getClassLoader() == null && parent.isAnnotationPresent(FunctionalInterface.class))
                 .flatMap(parent -> Stream.of(parent.getMethods()))
                 .filter(method -> Modifier.isAbstract(method.getModifiers()))
-                .flatMap(method -> implementations(
-                        type,
-                        new ClassFile.Call(
-                                "", type.getName(), method.getName(), Declaration.descriptorOf(method), "")));
+                .map(method -> new ClassFile.Call(
+                        "", constructor.owner(), method.getName(), Declaration.descriptorOf(method), ""));
     }
 
     /** The class's own code is visited too, because reflection does not show the bridge to a method with narrower types. */

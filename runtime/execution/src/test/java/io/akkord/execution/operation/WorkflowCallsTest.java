@@ -85,6 +85,19 @@ class WorkflowCallsTest {
         }
     }
 
+    static final class Menu {
+        Menu(boolean isOnTrial) {
+            if (isOnTrial) {
+                charge("sample");
+            }
+        }
+
+        String dish() {
+            return "pie";
+        }
+    }
+
+    private static final Menu MENU = new Menu(false);
     private static final List<String> CHARGED = new CopyOnWriteArrayList<>();
     private static final Payments PAYMENTS = new Cards();
     private static final UnaryOperator<String> FUNCTION = WorkflowCallsTest::charge;
@@ -201,7 +214,7 @@ class WorkflowCallsTest {
         return List.of(
                 own.compute(Task.call(OPERATION, "cake")),
                 own.compute(Task.call(WorkflowCallsTest::enqueue, "tea")),
-                new Economy().send("pie"));
+                new Economy().send(MENU.dish()));
     }
 
     @Test

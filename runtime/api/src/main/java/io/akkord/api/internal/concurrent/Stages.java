@@ -1,5 +1,6 @@
 package io.akkord.api.internal.concurrent;
 
+import io.akkord.api.internal.memory.HeapReserve;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -28,7 +29,7 @@ public final class Stages {
                         detached.completeExceptionally(isWrapped ? error.getCause() : error);
                     }
                 },
-                copy.isDone() ? Runnable::run : Delays.WORK);
+                copy.isDone() ? Runnable::run : work -> HeapReserve.retry(() -> Delays.WORK.execute(work)));
         return detached;
     }
 }

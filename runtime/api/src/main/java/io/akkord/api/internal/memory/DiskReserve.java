@@ -2,6 +2,7 @@ package io.akkord.api.internal.memory;
 
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.ScratchException;
+import io.akkord.api.scratch.ScratchOutput;
 import java.io.File;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -19,8 +20,6 @@ public final class DiskReserve implements AutoCloseable {
 
     /** A job is small while it holds less than this. */
     public static final long SMALL_BYTES = 16 << 20;
-
-    private static final int CHECK_EVERY_BYTES = 1 << 20;
 
     private final File directory;
     private final long reserved;
@@ -102,7 +101,7 @@ public final class DiskReserve implements AutoCloseable {
             public void write(byte[] bytes, int from, int length) throws IOException {
                 if (written + length > allowed) {
                     require(written, length);
-                    allowed = written + Math.max(length, CHECK_EVERY_BYTES);
+                    allowed = written + Math.max(length, ScratchOutput.CHECK_EVERY_BYTES);
                 }
                 out.write(bytes, from, length);
                 written += length;

@@ -93,6 +93,9 @@ public final class ArrayCommit {
         if (!wasInterrupted) {
             others.remove(CommitLock.NAME);
         }
+        if (!wasInterrupted && head.checksum().isPresent()) {
+            folder.requireNoStray(others);
+        }
         folder.requireWritable(others, all().anyMatch(file -> file.path().startsWith(ArrayFolder.REPLACEMENT)));
         each(all().toList(), file -> {
             // Only another commit can have replaced a file that was written in place.

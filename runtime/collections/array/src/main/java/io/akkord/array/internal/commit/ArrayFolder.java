@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -101,6 +102,22 @@ public record ArrayFolder(Storage storage, Location location, Format format) {
             throw taken();
         }
         return hasArray;
+    }
+
+    /** The files of a stack are numbered without a gap, so one such as {@code 2024.npy} is somebody else's. */
+    void requireNoStray(Set<String> paths) throws IOException {
+        Set<String> strays = new TreeSet<>(paths);
+        strays.removeIf(path -> format != Format.STACK || !format.owns(path) || !path.endsWith(".npy"));
+        for (int number = 0; strays.remove(number + ".npy"); number++) {
+            // It belongs to the stack.
+        }
+        if (!strays.isEmpty() && paths.stream().noneMatch(path -> path.startsWith(OLD))) {
+            throw new FileAlreadyExistsException(
+                    null,
+                    null,
+                    "it holds " + strays.iterator().next()
+                            + ", which is no part of a stack; save to another directory");
+        }
     }
 
     /** Hidden files do not count, unless they show that a directory with the name of a chunk is another array or a group. */
