@@ -85,8 +85,10 @@ public final class Redaction {
             Pattern.compile("(--.*+|\"[^\"]*+\"|DECIMAL\\([\\d, ]++\\)|(?!(?i:true|false)\\b)[a-zA-Z_]\\w*+)"
                     + "|(?:'[^']*+')++|\\d[\\w.]*+(?:(?<=[eE])[+-]\\d++)?|[a-zA-Z]++");
 
-    private static final Pattern SQL_ERROR = Pattern.compile(
-            "(?s)(\\b(?:Conversion|Invalid Input|Invalid|Out of Range|Constraint|Not implemented|INTERNAL) Error: |\\sLINE \\d+: ).*");
+    /** The group matches how an error of DuckDB, one of a database, or the repeated key of a merge begins. */
+    private static final Pattern SQL_ERROR = Pattern.compile("(?s)(\\b(?:Conversion|Invalid Input|Invalid|Out of Range"
+            + "|Constraint|Not implemented|INTERNAL|Binder|Catalog|Mismatch Type) Error: |\\sLINE \\d+: "
+            + "|(?:^|: |=)jdbc:[^\\n]{1,500}?: | have the key \\[[^\\n]{1,500}?] = ).*");
 
     private static final int DIGEST_BYTES = 12;
 
@@ -129,7 +131,7 @@ public final class Redaction {
         return SQL_TOKEN.matcher(sql).replaceAll(token -> token.group(1) == null ? "?" : "$1");
     }
 
-    /** Masks the end of a message from the first place where DuckDB may quote a value or a statement. */
+    /** Masks the end of a message from the first place where it may quote a value or a statement of SQL. */
     public static String sqlError(String message) {
         return SQL_ERROR.matcher(message).replaceFirst("$1" + MASK);
     }

@@ -137,6 +137,31 @@ class RedactionTest {
         assertThat(Redaction.credentials(text)).isEqualTo(text);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "jdbc:postgresql://db.invalid:5432/shop: ERROR: duplicate key value Detail: Key (k)=(Zebra) already exists.",
+                "task Staging.add#2 failed: TableException: jdbc:mariadb://db.invalid/shop: Duplicate entry 'Zebra' for key 'k'",
+                "tries=1 failureMessage=jdbc:sqlite:/my data/shop.db: the column k of type varchar would round or cut Zebra; round it",
+                "several new rows have the key [k] = [Zebra] for the table t at jdbc:postgresql://db.invalid/shop",
+                "Several rows for the Delta table /lake/t have the key [k, n] = [Zebra, 1], so it is unclear",
+                "java.sql.SQLException: Binder Error: Could not find key \"Zebra\" in struct",
+                "Catalog Error: Sequence with name Zebra does not exist!"
+            })
+    void anErrorOfSqlKeepsItsOriginAndLosesTheValuesThatItQuotes(String message) {
+        String masked = Redaction.sqlError(message);
+
+        assertThat(masked).doesNotContain("Zebra").endsWith(" " + Redaction.MASK);
+        assertThat(message).startsWith(masked.replace(Redaction.MASK, ""));
+    }
+
+    @Test
+    void aTextThatOnlyNamesADatabaseIsNoErrorOfSql() {
+        String label = "write the table t at jdbc:postgresql://db.invalid/shop: prepare";
+
+        assertThat(Redaction.sqlError(label)).isEqualTo(label);
+    }
+
     @Test
     void generatedSqlKeepsItsShapeAndLosesItsConstants() {
         assertThat(Redaction.sqlConstants("-- 2 tasks\nFROM input1 WHERE \"a'#1\" IN ('x''y', '\"', 1.5e-7, true)"

@@ -35,7 +35,6 @@ import java.util.Optional;
  */
 public final class StreamHandle {
 
-    /** Starts the message of a round that waits for the millisecond before the next one. */
     private final SeriesCalls calls;
 
     StreamHandle(Session session, String name) {

@@ -34,6 +34,7 @@ public record StreamDetails(
 
     public static final StreamDetails NONE = new StreamDetails(0, 0, "", 0, Optional.empty(), "", "");
 
+    /** Starts the message of a round that waits for the millisecond before the next one. */
     private static final String TIMER_OF_ROUND = "task timer#";
 
     /** Those of the last completed round. */
