@@ -283,7 +283,8 @@ class SupervisorLifeTest {
         answer(ClientReply.Accepted.class);
 
         supervisor.tell(new GraphCommand.WatchGraph(ActorRecipient.of(client.ref())));
-        free.set(10 << 20);
+        // Not even a cancellation fits.
+        free.set(10 << 10);
         ClientReply.Status paused = answer(ClientReply.Status.class);
         while (paused.status()
                 .message()

@@ -74,9 +74,12 @@ public final class Redaction {
     /** Tells a credential from a word, because "authorization: declined" is ordinary text. */
     private static final String LIKE_A_KEY = "(?=[\\w.~+/:=-]{12})(?=[\\w.~+/:-]*[\\d=]|[\\w-]{24})";
 
+    /** Payments have authorizations too, with short ids such as {@code order-1234567}. */
+    private static final String NO_ID = "(?![a-z]++[-:][\\w:-]{1,18}+(?![\\w.~+/:=-]))";
+
     private static final Pattern AUTHORIZATION = Pattern.compile("(?i)(authorization" + HEADER_START
             + "(?:(?:basic|bearer|digest|negotiate|ntlm|oauth|api-?key) ++|(?-i:Token) ++|[\\w-]{2,20} ++" + LIKE_A_KEY
-            + "|(?!aws4-|goog4-)" + LIKE_A_KEY + ")"
+            + "|(?!aws4-|goog4-)" + NO_ID + LIKE_A_KEY + ")"
             + "|\\bx-(?:[a-z]{1,10}-)?(?:api-key|(?:auth|security)-token)" + HEADER_START
             + "|\\bbearer ++" + LIKE_A_KEY + "(?![a-z_]++=\"))" + HEADER_VALUE);
 

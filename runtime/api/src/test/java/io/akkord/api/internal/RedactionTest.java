@@ -127,6 +127,8 @@ class RedactionTest {
     @ValueSource(
             strings = {
                 "card authorization: declined",
+                "card authorization: AUTH-2027-000123",
+                "authorization:order-1234567",
                 "authorization=insufficient-funds for order 7",
                 "the bearer of this note",
                 "WWW-Authenticate: Bearer error_description=\"expired\"",

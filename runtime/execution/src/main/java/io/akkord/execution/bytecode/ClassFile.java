@@ -231,6 +231,21 @@ public final class ClassFile {
         return values;
     }
 
+    /** The lambdas and method references of an interface in all methods. */
+    public List<Call> functionsOf(Class<?> type) {
+        List<Call> functions = new ArrayList<>();
+        for (Method method : methods) {
+            Instructions.forEachMember(method.code(), (constant, _) -> {
+                if (((Link) pool[constant]).tag() == CALL_SITE
+                        && callSite(constant).descriptor().endsWith(")" + type.descriptorString())) {
+                    call(method.name() + method.descriptor(), callSite(constant))
+                            .ifPresent(functions::add);
+                }
+            });
+        }
+        return functions;
+    }
+
     private Optional<Call> creation(String caller, int constant) {
         return ((Link) pool[constant]).tag() == CALL_SITE
                 ? call(caller, callSite(constant))

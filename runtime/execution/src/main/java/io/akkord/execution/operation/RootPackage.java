@@ -31,6 +31,15 @@ final class RootPackage {
 
     /** Returns the names of the program's classes that extend or implement a type. */
     Stream<String> subtypesOf(Class<?> type) {
+        return indexesFor(type).flatMap(index -> index.of(type.getName()).stream());
+    }
+
+    /** Returns the names of the program's classes that have lambdas or method references of an interface. */
+    Stream<String> creatorsOf(Class<?> type) {
+        return indexesFor(type).flatMap(index -> index.creatorsOf(type).stream());
+    }
+
+    private Stream<Subtypes> indexesFor(Class<?> type) {
         // Large libraries begin with no domain too, and are not read.
         boolean isBeside = contains(type)
                 && Objects.equals(
@@ -39,6 +48,6 @@ final class RootPackage {
         return (isBeside ? Stream.of(member, type) : Stream.of(member))
                 .map(each -> name.isEmpty() ? each.getPackageName().split("\\.", 2)[0] : name)
                 .distinct()
-                .flatMap(tree -> Subtypes.in(member, tree).of(type.getName()).stream());
+                .map(tree -> Subtypes.in(member, tree));
     }
 }

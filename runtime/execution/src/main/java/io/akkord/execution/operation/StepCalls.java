@@ -61,7 +61,7 @@ final class StepCalls {
                     + (found.caller().equals(function)
                             ? " directly"
                             : " in " + found.caller().shown())
-                    + ", but " + use.ifCaller + (found.isInlined() ? ". A step must not be an inline function" : ""));
+                    + ", but " + use.ifCaller + hints(found));
         }
     }
 
@@ -75,12 +75,25 @@ final class StepCalls {
                     .map(step -> "the " + workflow + " calls the " + step + " as an ordinary method" + place
                             + ", so each replay would run it again. Write Session.current().compute(Task.call("
                             + found.callee().asReference() + ", ...)), or Task.run if it returns nothing"
-                            + (found.isInlined() ? ". A step must not be an inline function" : ""))
+                            + (found.callee().asReference().startsWith("object::")
+                                    ? ". The object must be a bean, or be registered with LocalOptions.withInstance"
+                                    : "")
+                            + hints(found))
                     .orElseGet(() -> "the " + workflow + " calls "
                             + found.callee().type().getSimpleName() + "."
                             + found.callee().method() + place + ". "
                             + UnrecordedCallError.SHARED_OBJECTS);
         });
+    }
+
+    private static String hints(Found found) {
+        return (found.isInlined() ? ". A step must not be an inline function" : "")
+                + found.named()
+                        .map(named -> ". The call names " + named.shown() + ", which "
+                                + found.callee().shown()
+                                + " implements. If that is never the target, call the method through"
+                                + " the class that you use. Otherwise put the annotation on " + named.shown())
+                        .orElse("");
     }
 
     /** An enum constant may have a body of its own, and a record may inherit its method from an interface. */

@@ -42,8 +42,18 @@ final class StepSearch {
      * A call and the method that contains it.
      *
      * @param step empty for a call of a shared object, which only the search of a workflow reports
+     * @param named the method that the call names, if the step is only one of its implementations
      */
-    record Found(Optional<Declaration> step, Site callee, Site caller, boolean isInlined) {}
+    record Found(Optional<Declaration> step, Site callee, Site caller, boolean isInlined, Optional<Site> named) {
+
+        Found(Optional<Declaration> step, Site callee, Site caller, boolean isInlined) {
+            this(step, callee, caller, isInlined, Optional.empty());
+        }
+
+        Found behind(Site method) {
+            return new Found(step, callee, caller, isInlined, Optional.of(method));
+        }
+    }
 
     /** @param method the name and descriptor of a method, or only a name, which stands for all its variants */
     record Site(Class<?> type, String method) {
@@ -53,7 +63,9 @@ final class StepSearch {
         }
 
         String asReference() {
-            return type.getSimpleName() + "::" + name();
+            boolean isStatic = Stream.of(type.getDeclaredMethods())
+                    .anyMatch(each -> each.getName().equals(name()) && Modifier.isStatic(each.getModifiers()));
+            return (isStatic ? type.getSimpleName() : "object") + "::" + name();
         }
 
         private String name() {
@@ -190,8 +202,11 @@ final class StepSearch {
             return Optional.of(new Found(Optional.empty(), callee, caller.site(), false));
         }
         return callee(caller, call).stream()
-                .flatMap(named -> Stream.concat(Stream.of(named), dispatched(caller, call, named)))
-                .flatMap(callee -> enter(caller, callee, call.isInlined()).stream())
+                .flatMap(named -> Stream.concat(
+                        enter(caller, named, call.isInlined()).stream(),
+                        dispatched(caller, call, named)
+                                .flatMap(callee -> enter(caller, callee, false).stream())
+                                .map(found -> found.behind(named.visit().site()))))
                 .findFirst();
     }
 
@@ -216,7 +231,24 @@ final class StepSearch {
                 || named.methods().stream().noneMatch(StepSearch::isOverridable)) {
             return Stream.empty();
         }
-        return subtypesOf(owner, caller).flatMap(type -> implementations(type, call));
+        return Stream.concat(
+                subtypesOf(owner, caller).flatMap(type -> implementations(type, call)),
+                functionsOf(owner, caller, named));
+    }
+
+    /** The lambdas that implement an interface of the program. Those of an operation are traced to their calls instead. */
+    private Stream<Callee> functionsOf(Class<?> type, Visit caller, Callee named) {
+        if (!type.isInterface()
+                || !root.contains(type)
+                || Operation.class.isAssignableFrom(type)
+                || named.methods().stream().anyMatch(Method::isDefault)) {
+            return Stream.empty();
+        }
+        return root.creatorsOf(type)
+                .flatMap(name -> load(name, start.type()).stream())
+                .flatMap(creator -> code.apply(creator).file().stream())
+                .flatMap(file -> file.functionsOf(type).stream())
+                .flatMap(function -> callee(caller, function).stream());
     }
 
     private static boolean isOverridable(Method method) {

@@ -1,14 +1,20 @@
 package io.akkord.execution.operation;
 
 import io.akkord.api.internal.reference.ClassBytes;
+import java.io.File;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.InvokeDynamicEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
@@ -23,8 +29,43 @@ final class Subtypes {
 
     private final Map<String, List<String>> direct = new HashMap<>();
 
+    /** By an interface, the classes that have lambdas or method references of its type. */
+    private final Map<String, Set<String>> creators = new HashMap<>();
+
     private Subtypes(Class<?> member, String tree) {
-        ClassBytes.forEachIn(member, tree, this::add);
+        ClassBytes.forEachIn(member, tree, file -> parse(file).ifPresent(this::add));
+        String launched = System.getProperty("jdk.launcher.sourcefile");
+        if (launched != null) {
+            Set<String> seen = new HashSet<>();
+            crawl(member.getClassLoader(), tree, member.getName(), seen);
+            // Some of the last directories of the path are the package of the main class.
+            Path file = Path.of(launched.replaceFirst("\\.java$", "")).toAbsolutePath();
+            for (int first = 0; first < file.getNameCount(); first++) {
+                String name = file.subpath(first, file.getNameCount()).toString();
+                crawl(member.getClassLoader(), tree, name.replace(File.separatorChar, '.'), seen);
+            }
+        }
+    }
+
+    /** The classes of a program that runs from its source files cannot be listed, so they are found by their references. */
+    private void crawl(ClassLoader loader, String tree, String name, Set<String> seen) {
+        boolean isInTree = tree.isEmpty() ? !name.contains(".") : name.startsWith(tree + ".");
+        if (isInTree && !name.startsWith("[") && seen.add(name)) {
+            try {
+                // The launcher compiles a file when its class is first loaded.
+                ClassBytes.load(loader, name);
+            } catch (ClassNotFoundException | LinkageError _) {
+                return;
+            }
+            ClassBytes.of(loader, name).flatMap(Subtypes::parse).ifPresent(type -> {
+                add(type);
+                for (PoolEntry entry : type.constantPool()) {
+                    if (entry instanceof ClassEntry other) {
+                        crawl(loader, tree, nameOf(other), seen);
+                    }
+                }
+            });
+        }
     }
 
     /**
@@ -36,15 +77,31 @@ final class Subtypes {
                 .computeIfAbsent(tree, _ -> new Subtypes(member, tree));
     }
 
-    private void add(byte[] file) {
+    /** Java could not load a malformed file either, so its code cannot run. */
+    private static Optional<ClassModel> parse(byte[] file) {
         try {
-            ClassModel type = ClassFile.of().parse(file);
-            Stream.concat(type.superclass().stream(), type.interfaces().stream())
-                    .forEach(parent -> direct.computeIfAbsent(nameOf(parent), _ -> new ArrayList<>())
-                            .add(nameOf(type.thisClass())));
+            return Optional.of(ClassFile.of().parse(file));
         } catch (IllegalArgumentException _) {
-            // Java could not load this file either, so its code cannot run.
+            return Optional.empty();
         }
+    }
+
+    private void add(ClassModel type) {
+        String name = nameOf(type.thisClass());
+        Stream.concat(type.superclass().stream(), type.interfaces().stream())
+                .forEach(parent -> direct.computeIfAbsent(nameOf(parent), _ -> new ArrayList<>())
+                        .add(name));
+        for (PoolEntry entry : type.constantPool()) {
+            if (entry instanceof InvokeDynamicEntry site) {
+                creators.computeIfAbsent(site.typeSymbol().returnType().descriptorString(), _ -> new TreeSet<>())
+                        .add(name);
+            }
+        }
+    }
+
+    /** Returns the names of the classes that have lambdas or method references of an interface. */
+    Set<String> creatorsOf(Class<?> type) {
+        return creators.getOrDefault(type.descriptorString(), Set.of());
     }
 
     private static String nameOf(ClassEntry type) {

@@ -33,6 +33,10 @@ class WorkflowCallsTest {
         String pay(String item);
     }
 
+    interface Mailer {
+        String send(String text);
+    }
+
     interface Handler<T> {
         String handle(T item);
     }
@@ -102,6 +106,7 @@ class WorkflowCallsTest {
     private static final Payments PAYMENTS = new Cards();
     private static final UnaryOperator<String> FUNCTION = WorkflowCallsTest::charge;
     private static final Operation1<String, String> OPERATION = WorkflowCallsTest::charge;
+    private static final List<Mailer> MAILERS = List.of(WorkflowCallsTest::charge);
     private static Courier courier;
     private static Handler<String> handler;
 
@@ -127,6 +132,11 @@ class WorkflowCallsTest {
     @Workflow("calls-interface")
     static String behindInterface() {
         return PAYMENTS.pay("tea");
+    }
+
+    @Workflow("calls-reference")
+    static String behindReference() {
+        return MAILERS.getFirst().send("tea");
     }
 
     @Workflow("calls-override")
@@ -171,6 +181,9 @@ class WorkflowCallsTest {
                 Named.of("behind an interface", Task.call(WorkflowCallsTest::behindInterface)),
                 Named.of("behind an overriding method", Task.call(WorkflowCallsTest::behindOverride)),
                 Named.of("behind a generic interface", Task.call(WorkflowCallsTest::behindBridge)),
+                Named.of(
+                        "behind a reference that implements an interface",
+                        Task.call(WorkflowCallsTest::behindReference)),
                 Named.of("behind a field", Task.call(WorkflowCallsTest::behindField)),
                 Named.of("in an anonymous class", Task.call(WorkflowCallsTest::inAnonymousClass)),
                 Named.of("in a saga", Task.call(WorkflowCallsTest::inSaga)),
@@ -198,7 +211,9 @@ class WorkflowCallsTest {
     void aPureTaskMayNotReachAStepThroughAnInterface() {
         Task<String> task = Task.call(() -> PAYMENTS.pay("tea"));
 
-        assertThatThrownBy(() -> session.compute(task)).hasMessageContaining("calls the step \"calls-card\"");
+        assertThatThrownBy(() -> session.compute(task))
+                .hasMessageContainingAll(
+                        "calls the step \"calls-card\"", "The call names " + Payments.class.getName() + ".pay");
         assertThat(session.compute(task.effect())).isEqualTo("charged tea");
     }
 
