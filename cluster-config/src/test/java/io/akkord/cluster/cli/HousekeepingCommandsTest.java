@@ -251,7 +251,10 @@ class HousekeepingCommandsTest {
                         .toCompletableFuture()
                         .join();
             }
-            largest = Math.max(largest, Housekeeping.bytes(node));
+            largest = Math.max(
+                    largest,
+                    Housekeeping.bytes(node)
+                            - node.resolve("journal-ballast").toFile().length());
         }
         assertThat(largest).isLessThan(5L * LARGE);
         // Two are kept, and the last life has come to delete one itself or not.

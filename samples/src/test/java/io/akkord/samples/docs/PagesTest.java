@@ -24,8 +24,13 @@ class PagesTest {
 
     private static final Pattern WORD = Pattern.compile("\\w+");
 
-    private static final Set<String> OF_OTHERS =
-            Set.of("Haswell", "Madrid", "ServicesResourceTransformer", "TimeoutStopSec", "runtimeClasspath");
+    private static final Set<String> OF_OTHERS = Set.of(
+            "ExitOnOutOfMemoryError",
+            "Haswell",
+            "Madrid",
+            "ServicesResourceTransformer",
+            "TimeoutStopSec",
+            "runtimeClasspath");
 
     private static final Pattern SETTING = Pattern.compile("(?<![\\w.])akkord(?:\\.[a-z][a-z-]*+)++(?![\\w.(])");
     private static final Pattern COMMAND = Pattern.compile("^ *(?:\\./)?akkord ([a-z-][^|#>…]*)");

@@ -275,7 +275,7 @@ class MqttSessionTest extends MqttFixture {
 
             isMended.set(true);
             while (stream.texts().isEmpty()) {
-                catchThrowableOfType(IOException.class, worker::batch);
+                var _ = catchThrowableOfType(IOException.class, worker::batch);
             }
         }
         assertThat(stream.texts()).containsExactly("at last");
