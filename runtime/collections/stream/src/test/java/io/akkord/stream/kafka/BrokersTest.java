@@ -13,8 +13,6 @@ import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,17 +91,15 @@ class BrokersTest {
             })
     void theDefaultTimeLimitsGiveWayToThoseOfTheSettingsFile(String settings) throws IOException {
         Path file = Files.writeString(directory.resolve("kafka.properties"), settings);
-        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"))) {
-            Brokers brokers = new Brokers("127.0.0.1:" + silent.getLocalPort(), Optional.of(file.toString()));
+        Brokers brokers = new Brokers("127.0.0.1:1", Optional.of(file.toString()));
 
-            Properties merged = brokers.client(Map.of(), Map.of("enable.idempotence", "true"), all -> all);
+        Properties merged = brokers.client(Map.of(), Map.of("enable.idempotence", "true"), all -> all);
 
-            assertThatNoException().isThrownBy(() -> {
-                Admin.create(merged).close(Duration.ZERO);
-                new KafkaProducer<>(merged, new ByteArraySerializer(), new ByteArraySerializer()).close(Duration.ZERO);
-            });
-            assertThat(merged).containsAllEntriesOf(SettingsFile.read(brokers.settingsFile()));
-        }
+        assertThatNoException().isThrownBy(() -> {
+            Admin.create(merged).close(Duration.ZERO);
+            new KafkaProducer<>(merged, new ByteArraySerializer(), new ByteArraySerializer()).close(Duration.ZERO);
+        });
+        assertThat(merged).containsAllEntriesOf(SettingsFile.read(brokers.settingsFile()));
     }
 
     @Test
