@@ -4,6 +4,7 @@ import akka.dispatch.DispatcherPrerequisites;
 import akka.dispatch.ExecutorServiceConfigurator;
 import akka.dispatch.ExecutorServiceFactory;
 import akka.dispatch.ForkJoinExecutorConfigurator;
+import akka.dispatch.MonitorableThreadFactory;
 import akka.dispatch.ThreadPoolExecutorConfigurator;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
@@ -57,7 +58,21 @@ public final class GuardedConfigurator extends ExecutorServiceConfigurator {
 
     @Override
     public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
-        ExecutorServiceFactory pool = pools.createExecutorServiceFactory(id, threads);
+        ExecutorServiceFactory pool = pools.createExecutorServiceFactory(
+                id, threads instanceof MonitorableThreadFactory akkas ? reporting(akkas) : threads);
         return () -> new GuardedExecutor(pool.createExecutorService(), errors);
+    }
+
+    /** An error in the pool's own code may have lost the work that it was about to run. */
+    private ThreadFactory reporting(MonitorableThreadFactory threads) {
+        Thread.UncaughtExceptionHandler handler = (thread, thrown) -> {
+            if (thrown instanceof OutOfMemoryError error) {
+                errors.report(error);
+            } else {
+                threads.exceptionHandler().uncaughtException(thread, thrown);
+            }
+        };
+        return new MonitorableThreadFactory(
+                threads.name(), threads.daemonic(), threads.contextClassLoader(), handler, threads.counter());
     }
 }

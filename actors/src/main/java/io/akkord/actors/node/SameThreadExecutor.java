@@ -58,11 +58,8 @@ public final class SameThreadExecutor extends AbstractExecutorService {
 
         @Override
         public void run() {
-            HeapReserve.awaitRoom();
-            Chain outer = PRESENT.get();
+            Chain outer = enter();
             try {
-                PRESENT.set(this);
-                chains.add(this);
                 Runnable next = first;
                 for (int count = 1; next != null; count++) {
                     begun = count;
@@ -73,6 +70,21 @@ public final class SameThreadExecutor extends AbstractExecutorService {
                 PRESENT.set(outer);
                 chains.remove(this);
                 release();
+            }
+        }
+
+        /** Returns the chain that this thread was running. A failure here would lose the first task. */
+        private @Nullable Chain enter() {
+            while (true) {
+                try {
+                    HeapReserve.awaitRoom();
+                    Chain outer = PRESENT.get();
+                    chains.add(this);
+                    PRESENT.set(this);
+                    return outer;
+                } catch (OutOfMemoryError _) {
+                    HeapReserve.backOff();
+                }
             }
         }
 
