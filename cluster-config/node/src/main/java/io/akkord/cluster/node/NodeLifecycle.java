@@ -314,8 +314,13 @@ final class NodeLifecycle {
 
             joining.joined(system);
             NodeActors.Running running = startActors(system);
-            return Optional.of(
-                    new Incarnation(system, running, membership.cutOff(), FatalErrors.firstOf(system).toCompletableFuture(), ActorSystems.atExit(system, close), lease));
+            return Optional.of(new Incarnation(
+                    system,
+                    running,
+                    membership.cutOff(),
+                    FatalErrors.firstOf(system).toCompletableFuture(),
+                    ActorSystems.atExit(system, close),
+                    lease));
         } catch (RuntimeException | OutOfMemoryError e) {
             HeapReserve.awaitRoom();
             ActorSystems.abandon(system);
