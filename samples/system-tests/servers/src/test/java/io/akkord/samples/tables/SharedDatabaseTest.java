@@ -215,6 +215,43 @@ public class SharedDatabaseTest {
         assertThat(DatabaseWritesTest.workingTables(MARIADB)).isEmpty();
     }
 
+    @Test
+    void aUserOfMariaDbWhoMayOnlyChangeTheTargetStagesRowsInItsSession() throws Exception {
+        MARIADB.administer("""
+                CREATE DATABASE board; CREATE DATABASE scratch;
+                CREATE TABLE board.pay (id bigint PRIMARY KEY, at timestamp NULL, zone text DEFAULT @@time_zone);
+                GRANT SELECT, INSERT, UPDATE, DELETE ON board.pay TO streamer@'127.0.0.1';
+                GRANT CREATE, DROP, SELECT, INSERT, UPDATE, DELETE ON scratch.* TO streamer@'127.0.0.1'""");
+        String url = MARIADB.url().replace("/streams", "/scratch")
+                + "&sessionVariables=time_zone='+03:00'&forceConnectionTimeZoneToSession=false";
+        TableWriter pay = Tables.in(akkord)
+                .sql("select id, to_timestamp(id + 1) as at from range(3000) t(id)")
+                .write();
+        assertThatThrownBy(() -> pay.append().jdbc(url, "board.pay", MARIADB.login()))
+                .hasMessageContainingAll("cannot be staged privately", "CREATE TEMPORARY TABLES");
+
+        MARIADB.administer("GRANT CREATE TEMPORARY TABLES ON scratch.* TO streamer@'127.0.0.1'");
+        assertThatThrownBy(() -> pay.jdbc(url, "board.bonus", MARIADB.login())).isInstanceOf(TableException.class);
+        assertThat(items(akkord, 2).append().jdbc(url, "board.pay", MARIADB.login()))
+                .isEqualTo(2);
+        FutureTask<Long> write = new FutureTask<>(() -> pay.merge("id").jdbc(url, "board.pay", MARIADB.login()));
+        try (Connection busy = MARIADB.begin("SELECT * FROM board.pay FOR UPDATE")) {
+            new Thread(write).start();
+            await(() -> write.isDone()
+                    || !MARIADB.administer(
+                                    "SELECT 1 FROM information_schema.processlist WHERE info LIKE 'UPDATE board.pay%'")
+                            .isEmpty());
+            assertThat(MARIADB.administer("SHOW TABLES IN scratch")).containsExactly("akkord_batches");
+            busy.commit();
+        }
+
+        assertThat(write.get()).isEqualTo(3000);
+        assertThat(
+                        MARIADB.query(
+                                "SELECT concat(count(*), ' ', sum(unix_timestamp(at) = id + 1), ' ', group_concat(DISTINCT zone)) FROM board.pay"))
+                .containsExactly("3000 3000 +03:00");
+    }
+
     @ParameterizedTest
     @EnumSource
     void aStatementThatAlwaysExceedsItsLimitStopsAWriteAndAStreamUntilTheyAreResumed(TestDatabase in) throws Exception {

@@ -16,13 +16,15 @@ import java.util.Optional;
  * @param existed whether the table existed when the write began
  * @param version counts the writes that had been committed to the table when this one began
  * @param workingSchema holds the working tables if the connection's own schema does not
+ * @param temporary whether the rows are staged in a temporary table of the committing session; empty means no
  */
 public record DatabaseWrite(
         TargetTable destination,
         String id,
         boolean existed,
         long version,
-        @Added Optional<String> workingSchema) {
+        @Added Optional<String> workingSchema,
+        @Added Optional<Boolean> temporary) {
 
     /** Returns the impure task that begins a write. Its result must be recorded before anything is staged. */
     public static Task<DatabaseWrite> beginning(TargetTable destination) {
@@ -36,12 +38,10 @@ public record DatabaseWrite(
             String id = Surroundings.uniqueId().toString().replace("-", "");
             DatabaseWrite write = database.change("beginning a write", sql -> {
                 long version = new TableVersion(sql, destination.table()).current();
+                boolean existed = sql.columnsOf(destination.table()).isPresent();
+                StagingPlace place = StagingPlace.choose(sql, destination, id, existed);
                 return new DatabaseWrite(
-                        destination,
-                        id,
-                        sql.columnsOf(destination.table()).isPresent(),
-                        version,
-                        WriteState.schemaFor(sql, destination.table(), id));
+                        destination, id, existed, version, place.schema(), Optional.of(place.isTemporary()));
             });
             if (write.existed && destination.mode() == Mode.CREATE) {
                 throw write.exists();
@@ -79,6 +79,10 @@ public record DatabaseWrite(
                     "looking for a table",
                     sql -> sql.columnsOf(destination.table()).isPresent());
         }
+    }
+
+    boolean stagesInSession() {
+        return temporary.orElse(false);
     }
 
     WriteState state() {

@@ -42,6 +42,10 @@ public record DatabaseWriter(TargetTable destination) implements Destination<Dat
         public Task<Long> of(List<Task<Partition>> partitions) {
             Task<Staging> staging = Transactions.patiently(
                     Task.call(Staging::open, write, columns, zone).impure());
+            if (write.stagesInSession()) {
+                return Transactions.patiently(Task.combine(Staging::addAndCommit, staging, Task.gather(partitions))
+                        .effect());
+            }
             List<Task<Staging.Part>> parts = partitions.stream()
                     .map(rows -> Transactions.patiently(
                             Task.combine(Staging::add, staging, rows).impure()))

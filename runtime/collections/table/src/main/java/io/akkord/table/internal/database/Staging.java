@@ -8,6 +8,7 @@ import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Rows;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.database.Transactions.TemporaryTable;
 import io.akkord.table.internal.jdbc.TargetColumn;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
@@ -38,7 +39,12 @@ public record Staging(DatabaseWrite write, List<Column> columns, List<String> na
     private static final int INDEXED_CHARACTERS = 100;
 
     /** The rows that one attempt has staged. */
-    public record Part(long attempt, long rows) {}
+    public record Part(long attempt, long rows) {
+
+        private static Part of(long rows) {
+            return new Part(Surroundings.uniqueId().getLeastSignificantBits(), rows);
+        }
+    }
 
     /** Creates the staging table unless an earlier attempt has. */
     public static Staging open(DatabaseWrite write, List<Column> columns, String zone) throws IOException {
@@ -57,7 +63,9 @@ public record Staging(DatabaseWrite write, List<Column> columns, List<String> na
                     ? matchedNames(columns, existing.get(), write.destination())
                     : Names.of(columns);
             Staging staging = new Staging(write, columns, names, zone);
-            database.change("creating the staging table", sql -> staging.create(sql, existing));
+            if (!write.stagesInSession()) {
+                database.change("creating the staging table", sql -> staging.create(sql, existing));
+            }
             return staging;
         }
     }
@@ -88,7 +96,8 @@ public record Staging(DatabaseWrite write, List<Column> columns, List<String> na
             // MariaDB joins two tables without indexes in quadratic time.
             parts.add("INDEX (" + indexedKeys(sql, existing.orElse(List.of())) + ")");
         }
-        String create = "CREATE " + (sql.isPostgres() ? "UNLOGGED " : "") + "TABLE IF NOT EXISTS " + table()
+        String kind = sql.isPostgres() ? "UNLOGGED " : write.stagesInSession() ? "TEMPORARY " : "";
+        String create = "CREATE " + kind + "TABLE IF NOT EXISTS " + table()
                 + (parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")");
         sql.create(
                 table(),
@@ -119,7 +128,7 @@ public record Staging(DatabaseWrite write, List<Column> columns, List<String> na
     /** Stages one partition in one transaction. */
     public Part add(Partition partition) throws IOException, SQLException {
         Rows rows = (Rows) partition;
-        Part part = new Part(Surroundings.uniqueId().getLeastSignificantBits(), rows.count());
+        Part part = Part.of(rows.count());
         if (rows.count() == 0) {
             return part;
         }
@@ -148,6 +157,42 @@ public record Staging(DatabaseWrite write, List<Column> columns, List<String> na
             }
             return write.state().settle(database).orElseThrow();
         }
+    }
+
+    /** Like {@link #commit}, but first stages all partitions in a temporary table. */
+    public long addAndCommit(List<Partition> partitions) throws IOException {
+        List<Rows> all = partitions.stream()
+                .map(Rows.class::cast)
+                .filter(rows -> rows.count() > 0)
+                .toList();
+        Part part = Part.of(all.stream().mapToLong(Rows::count).sum());
+        TemporaryTable staged = new TemporaryTable(table(), sql -> fill(sql, all, part));
+        try (Transactions database =
+                Transactions.open(write.destination().database(), Use.LONG_WRITE, Optional.of(staged))) {
+            new Publication(this, List.of(part)).run(database);
+        } catch (TableException refused) {
+            return write.settle().orElseThrow(() -> refused);
+        }
+        RowCount.report(part.rows());
+        return write.settle().orElseThrow();
+    }
+
+    private boolean fill(DatabaseSql sql, List<Rows> partitions, Part part) throws SQLException, IOException {
+        write.state().keepOpen(sql);
+        sql.connection().commit();
+        create(
+                sql,
+                Optional.of(
+                        TargetColumn.allOf(sql.connection(), write.destination().table())));
+        String sessionZone = sql.texts("SELECT @@time_zone").getFirst();
+        for (Rows rows : partitions) {
+            try (Workspace workspace = Workspace.open()) {
+                new Upload(sql, this, part.attempt()).run(workspace, Rows.open(List.of(rows), workspace, columns));
+            }
+        }
+        // An upload may change the zone, on which the destination's defaults and triggers depend.
+        sql.update("SET time_zone = " + Sql.text(sessionZone));
+        return true;
     }
 
     String table() {

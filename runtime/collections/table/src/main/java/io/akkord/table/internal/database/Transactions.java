@@ -6,12 +6,14 @@ import io.akkord.api.internal.Surroundings;
 import io.akkord.database.Connections.Use;
 import io.akkord.database.Dialect;
 import io.akkord.database.SqlFailure;
+import io.akkord.database.Statements;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.jdbc.Database;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,13 +30,18 @@ final class Transactions implements AutoCloseable {
         T with(DatabaseSql sql) throws SQLException, IOException;
     }
 
+    /** A table that each connection fills for itself. */
+    record TemporaryTable(String name, Work<?> filling) {}
+
     private final Database database;
     private final Use use;
+    private final Optional<TemporaryTable> temporary;
     private @Nullable DatabaseSql open;
 
-    private Transactions(Database database, Use use) {
+    private Transactions(Database database, Use use, Optional<TemporaryTable> temporary) {
         this.database = database;
         this.use = use;
+        this.temporary = temporary;
     }
 
     /** Makes a task wait through an outage. */
@@ -47,7 +54,11 @@ final class Transactions implements AutoCloseable {
     }
 
     static Transactions open(Database database, Use use) throws IOException {
-        return Surroundings.read(RESOURCE, () -> "connecting", () -> new Transactions(database, use));
+        return open(database, use, Optional.empty());
+    }
+
+    static Transactions open(Database database, Use use, Optional<TemporaryTable> temporary) throws IOException {
+        return Surroundings.read(RESOURCE, () -> "connecting", () -> new Transactions(database, use, temporary));
     }
 
     boolean isPostgres() throws IOException {
@@ -95,6 +106,10 @@ final class Transactions implements AutoCloseable {
             throw new SQLException("tables can be written to PostgreSQL, MariaDB and MySQL, but not to "
                     + connection.getMetaData().getDatabaseProductName() + "; write files, and load those");
         }
+        if (temporary.isPresent()) {
+            temporary.get().filling().with(sql);
+            connection.commit();
+        }
         return sql;
     }
 
@@ -102,6 +117,13 @@ final class Transactions implements AutoCloseable {
     public void close() {
         try (Connection connection = open == null ? null : open.connection()) {
             open = null;
+            if (connection != null && temporary.isPresent()) {
+                // A driver's pool would keep the table for the session's next user.
+                connection.rollback();
+                Statements.execute(
+                        connection,
+                        "DROP TEMPORARY TABLE IF EXISTS " + temporary.get().name());
+            }
         } catch (SQLException ignored) {
             // The connection is lost, which ends its transaction too.
         }

@@ -1,7 +1,5 @@
 package io.akkord.table.internal.database;
 
-import io.akkord.database.SqlFailure;
-import io.akkord.database.Statements;
 import io.akkord.table.schema.TableException;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -28,34 +26,6 @@ record WriteState(String id, Optional<String> schema) {
 
     private static final long ABANDONED = Long.MIN_VALUE;
     private static final String PREFIX = "akkord_";
-
-    /**
-     * MariaDB cannot take a table out of the privileges on its database. Those on the destination's database cover the destination
-     * anyway, so the working tables lie there if the user may manage tables in it.
-     */
-    static Optional<String> schemaFor(DatabaseSql sql, String destination, String id) throws SQLException {
-        if (sql.isPostgres() || sql.texts("SELECT DATABASE()").contains(sql.schemaOf(destination))) {
-            return Optional.empty();
-        }
-        WriteState beside = new WriteState(id, Optional.of(sql.schemaOf(destination)));
-        String absent = beside.stagingTable();
-        // The server checks the privileges of a statement before it looks for the table.
-        for (String trial : List.of(
-                "RENAME TABLE " + absent + " TO " + beside.doneTable(),
-                "SELECT * FROM " + absent,
-                "DELETE FROM " + absent)) {
-            try {
-                Statements.execute(sql.connection(), trial);
-            } catch (SQLException e) {
-                if (SqlFailure.of(e) != SqlFailure.PERMANENT) {
-                    throw e;
-                } else if (!sql.dialect().isMissingTable(e)) {
-                    return Optional.empty();
-                }
-            }
-        }
-        return beside.schema;
-    }
 
     private String table(String role) {
         return schema.map(name -> "`" + name.replace("`", "``") + "`.").orElse("") + PREFIX + role + "_" + id;
