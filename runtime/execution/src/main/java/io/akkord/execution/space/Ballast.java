@@ -1,6 +1,7 @@
 package io.akkord.execution.space;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -15,6 +16,7 @@ final class Ballast {
 
     private final Path file;
     private boolean isInPlace;
+    private boolean hasWarned;
 
     Ballast(Path file) {
         this.file = file;
@@ -23,18 +25,24 @@ final class Ballast {
     /** The bytes are random, because a file system may compress zeros. */
     void restore() {
         if (!isInPlace) {
-            isInPlace = true;
             try {
                 if (file.toFile().length() < BYTES) {
-                    byte[] bytes = new byte[BYTES];
-                    new SplittableRandom().nextBytes(bytes);
-                    Files.write(file, bytes);
+                    try (OutputStream out = Files.newOutputStream(file)) {
+                        byte[] bytes = new byte[BYTES];
+                        new SplittableRandom().nextBytes(bytes);
+                        out.write(bytes);
+                    }
                 }
+                isInPlace = true;
+                hasWarned = false;
             } catch (IOException e) {
-                LOG.warn(
-                        "{} cannot be written, so graphs cannot be cancelled on a completely full disk: {}",
-                        file,
-                        e.toString());
+                if (!hasWarned) {
+                    LOG.warn(
+                            "{} cannot be written yet, and is needed to cancel graphs on a completely full disk: {}",
+                            file,
+                            e.toString());
+                }
+                hasWarned = true;
             }
         }
     }
