@@ -1,5 +1,9 @@
 package io.akkord.execution.operation;
 
+import static io.akkord.execution.operation.ClassCode.load;
+import static io.akkord.execution.operation.ClassCode.resolve;
+import static io.akkord.execution.operation.ClassCode.stepOf;
+
 import io.akkord.api.Coordination;
 import io.akkord.api.FencedLock;
 import io.akkord.api.Operation;
@@ -7,13 +11,9 @@ import io.akkord.api.SharedEvent;
 import io.akkord.api.SharedQueue;
 import io.akkord.api.SharedVariable;
 import io.akkord.api.internal.Declaration;
-import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.execution.bytecode.ClassFile;
 import io.akkord.execution.bytecode.Handover;
-import io.akkord.execution.kotlin.InlinedFunctions;
-import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
-import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -73,14 +73,6 @@ final class StepSearch {
         }
     }
 
-    /** @param inline the names of the inline functions that the class declares */
-    private record Code(
-            Optional<ClassFile> file,
-            List<ClassFile.Call> calls,
-            List<ClassFile.Read> reads,
-            Set<String> inline,
-            Map<Query, Optional<Found>> results) {}
-
     private record Query(String method, boolean isWorkflow) {}
 
     /** @param depth the number of successive calls outside the root package that lead to the method */
@@ -88,29 +80,29 @@ final class StepSearch {
 
     private record Callee(Visit visit, List<Method> methods) {}
 
-    private static final int MOST_FOREIGN_CALLS = 3;
+    private static final int MAX_FOREIGN_CALLS = 3;
     private static final List<String> WITHOUT_STEPS = List.of("java.", "kotlin.", "scala.", "io.akkord.api.", "[");
 
     private static final Map<String, Class<?>> SHARED_OBJECTS = Stream.of(
                     Coordination.class, FencedLock.class, SharedEvent.class, SharedQueue.class, SharedVariable.class)
             .collect(Collectors.toMap(Class::getName, type -> type));
 
-    private static final ClassValue<Code> KNOWN = new ClassValue<>() {
+    private static final ClassValue<Map<Query, Optional<Found>>> RESULTS = new ClassValue<>() {
         @Override
-        protected Code computeValue(Class<?> type) {
-            return read(type);
+        protected Map<Query, Optional<Found>> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
         }
     };
 
     private final Site start;
     private final boolean isWorkflow;
-    private final Function<Class<?>, Code> code;
+    private final Function<Class<?>, ClassCode> code;
     private final StableNames names;
     private final RootPackage root;
     private final Map<Site, Integer> depths = new HashMap<>();
     private final Queue<Visit> open = new ArrayDeque<>();
 
-    private StepSearch(Site start, boolean isWorkflow, Function<Class<?>, Code> code) {
+    private StepSearch(Site start, boolean isWorkflow, Function<Class<?>, ClassCode> code) {
         this.start = start;
         this.isWorkflow = isWorkflow;
         this.code = code;
@@ -130,14 +122,13 @@ final class StepSearch {
     private static Optional<Found> from(Site start, boolean isWorkflow) {
         if (ClassFile.isOfShell(start.type().getName())) {
             // The shell redefines its classes in place.
-            Map<Class<?>, Code> current = new HashMap<>();
-            return new StepSearch(start, isWorkflow, type -> current.computeIfAbsent(type, StepSearch::read)).search();
+            Map<Class<?>, ClassCode> current = new HashMap<>();
+            return new StepSearch(start, isWorkflow, type -> current.computeIfAbsent(type, ClassCode::read)).search();
         }
-        return KNOWN.get(start.type())
-                .results()
+        return RESULTS.get(start.type())
                 .computeIfAbsent(
                         new Query(start.method(), isWorkflow),
-                        _ -> new StepSearch(start, isWorkflow, KNOWN::get).search());
+                        _ -> new StepSearch(start, isWorkflow, ClassCode::of).search());
     }
 
     private Optional<Found> search() {
@@ -164,7 +155,7 @@ final class StepSearch {
     }
 
     private void enqueue(Visit next) {
-        if (next.depth() < depths.getOrDefault(next.site(), MOST_FOREIGN_CALLS + 1)) {
+        if (next.depth() < depths.getOrDefault(next.site(), MAX_FOREIGN_CALLS + 1)) {
             depths.put(next.site(), next.depth());
             open.add(next);
         }
@@ -172,7 +163,7 @@ final class StepSearch {
 
     /** The calls that may run while the method does. */
     private Stream<ClassFile.Call> callsOf(Visit caller) {
-        Code own = code.apply(caller.site().type());
+        ClassCode own = code.apply(caller.site().type());
         Stream<ClassFile.Call> inFields = own.reads().stream()
                 .filter(read -> caller.depth() == 0 && read.isIn(caller.site().method()) && mayHaveSteps(read.owner()))
                 .flatMap(read -> load(read.owner(), caller.site().type()).filter(root::contains).stream()
@@ -332,7 +323,7 @@ final class StepSearch {
     private boolean isAppliedByHelper(Visit method, Handover use, Set<Handover> traced) {
         return callee(method, use.call())
                 .map(Callee::visit)
-                .filter(helper -> helper.depth() <= MOST_FOREIGN_CALLS)
+                .filter(helper -> helper.depth() <= MAX_FOREIGN_CALLS)
                 .filter(helper -> applies(
                         helper, file -> Handover.ofArgument(file, helper.site().method(), use.local()), traced))
                 .isPresent();
@@ -345,75 +336,5 @@ final class StepSearch {
                         .flatMap(type -> resolve(type, use.call()).stream())
                         .anyMatch(called ->
                                 called.getName().equals("apply") || Modifier.isAbstract(called.getModifiers()));
-    }
-
-    private static Optional<Class<?>> load(String name, Class<?> caller) {
-        try {
-            return Optional.of(ClassBytes.load(caller.getClassLoader(), name));
-        } catch (ClassNotFoundException | LinkageError | SecurityException onlyOnWorkers) {
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * Returns several methods if only the name of the function is known. There are none for a constructor, and for a class
-     * whose methods name a type that is missing.
-     */
-    private static List<Method> resolve(Class<?> owner, ClassFile.Call call) {
-        String name = KotlinClasses.functionBehind(call.name());
-        boolean isExact = name.equals(call.name()) && !call.isInlined();
-        try {
-            if (isExact) {
-                return Declaration.find(owner, name, call.descriptor()).stream().toList();
-            }
-            return Declaration.methodsOf(owner)
-                    .filter(method -> method.getName().equals(name))
-                    .filter(method -> !call.isInlined() || isInline(method))
-                    .toList();
-        } catch (LinkageError optionalDependency) {
-            Declaration.requireNoneHidden(owner, name, isExact ? call.descriptor() : "", optionalDependency);
-            return List.of();
-        }
-    }
-
-    private static Optional<Declaration> stepOf(Method method) {
-        try {
-            return Declaration.of(method).filter(declaration -> !declaration.isWorkflow());
-        } catch (LinkageError optionalDependencyOfASupertype) {
-            Declaration.requireNoneHidden(
-                    method.getDeclaringClass(),
-                    method.getName(),
-                    Declaration.descriptorOf(method),
-                    optionalDependencyOfASupertype);
-            return Optional.empty();
-        }
-    }
-
-    private static boolean isInline(Method method) {
-        return KNOWN.get(method.getDeclaringClass()).inline().contains(method.getName());
-    }
-
-    private static Code read(Class<?> type) {
-        byte[] bytes = ClassBytes.of(type.getClassLoader(), type.getName()).orElse(null);
-        if (bytes == null) {
-            return new Code(Optional.empty(), List.of(), List.of(), Set.of(), new ConcurrentHashMap<>());
-        }
-        Optional<ClassFile> file = parse(bytes);
-        InlinedFunctions inlined = InlinedFunctions.in(bytes);
-        return new Code(
-                file,
-                Stream.concat(file.stream().flatMap(each -> each.calls().stream()), inlined.calls().stream())
-                        .toList(),
-                file.map(ClassFile::reads).orElse(List.of()),
-                inlined.declared(),
-                new ConcurrentHashMap<>());
-    }
-
-    private static Optional<ClassFile> parse(byte[] bytes) {
-        try {
-            return Optional.of(ClassFile.of(bytes));
-        } catch (IOException unknownFormat) {
-            return Optional.empty();
-        }
     }
 }

@@ -26,6 +26,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -233,7 +234,11 @@ class WorkerCodeTest {
         };
         run.onDone(() -> ended.complete(Thread.currentThread()));
         slots.submit(run);
-        ended.get(1, TimeUnit.MINUTES).join(60_000);
+        Thread spare = ended.get(1, TimeUnit.MINUTES);
+        // It would stand by for half a second.
+        while (!spare.join(Duration.ofMillis(1))) {
+            spare.interrupt();
+        }
         assertThat(run.error()).isNull();
         return new WeakReference<>(code.loader());
     }
