@@ -3,23 +3,19 @@ package io.akkord.actors.node;
 import akka.actor.ActorCell;
 import akka.dispatch.Mailbox;
 import io.akkord.api.internal.memory.HeapReserve;
-import java.util.List;
-import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Holds back the work of a dispatcher while the heap is full. If some work runs out of memory all the same, it stops the
  * actors and reports that, so that the node starts them again from its journal.
  */
-final class GuardedExecutor extends AbstractExecutorService {
+final class GuardedExecutor extends PoolExecutor {
 
-    private final ExecutorService pool;
     private final FatalErrors errors;
 
     GuardedExecutor(ExecutorService pool, FatalErrors errors) {
-        this.pool = pool;
+        super(pool);
         this.errors = errors;
     }
 
@@ -86,30 +82,5 @@ final class GuardedExecutor extends AbstractExecutorService {
                 HeapReserve.backOff();
             }
         }
-    }
-
-    @Override
-    public void shutdown() {
-        pool.shutdown();
-    }
-
-    @Override
-    public List<Runnable> shutdownNow() {
-        return pool.shutdownNow();
-    }
-
-    @Override
-    public boolean isShutdown() {
-        return pool.isShutdown();
-    }
-
-    @Override
-    public boolean isTerminated() {
-        return pool.isTerminated();
-    }
-
-    @Override
-    public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-        return pool.awaitTermination(timeout, unit);
     }
 }

@@ -1,14 +1,11 @@
 package io.akkord.actors.node;
 
 import io.akkord.api.internal.memory.HeapReserve;
-import java.util.List;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Runs what a running task submits in the same thread after it, so that a chain of messages between actors wakes no other thread. The
  * schedulers of Go and Tokio do the same. If the running task blocks or takes long, a monitor thread passes its followers to the pool.
  */
-public final class SameThreadExecutor extends AbstractExecutorService {
+public final class SameThreadExecutor extends PoolExecutor {
 
     /** More followers than this are worth another thread. */
     private static final int MOST_FOLLOWERS = 4;
@@ -29,8 +26,6 @@ public final class SameThreadExecutor extends AbstractExecutorService {
 
     private static final ThreadLocal<@Nullable Chain> PRESENT = new ThreadLocal<>();
 
-    private final ExecutorService pool;
-
     private final Set<Chain> chains = ConcurrentHashMap.newKeySet();
 
     private final Thread monitor = new Thread(() -> HeapReserve.retry(this::watch), "akkord-actor-monitor");
@@ -38,7 +33,7 @@ public final class SameThreadExecutor extends AbstractExecutorService {
     private volatile boolean wasUsed;
 
     SameThreadExecutor(ExecutorService pool) {
-        this.pool = pool;
+        super(pool);
         monitor.setDaemon(true);
         monitor.start();
     }
@@ -164,26 +159,5 @@ public final class SameThreadExecutor extends AbstractExecutorService {
     public void shutdown() {
         pool.shutdown();
         LockSupport.unpark(monitor);
-    }
-
-    @Override
-    public List<Runnable> shutdownNow() {
-        shutdown();
-        return pool.shutdownNow();
-    }
-
-    @Override
-    public boolean isShutdown() {
-        return pool.isShutdown();
-    }
-
-    @Override
-    public boolean isTerminated() {
-        return pool.isTerminated();
-    }
-
-    @Override
-    public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-        return pool.awaitTermination(timeout, unit);
     }
 }

@@ -43,6 +43,32 @@ class SameThreadExecutorTest {
     }
 
     @Test
+    void aFollowerIsNotLostIfThePoolRunsOutOfMemory() {
+        AtomicInteger submissions = new AtomicInteger();
+        SameThreadExecutor failing = new SameThreadExecutor(new PoolExecutor(pool) {
+            @Override
+            public void execute(Runnable task) {
+                if (submissions.incrementAndGet() == 2) {
+                    throw new OutOfMemoryError("injected");
+                }
+                pool.execute(task);
+            }
+        });
+        CompletableFuture<Boolean> followed = new CompletableFuture<>();
+        try {
+            failing.execute(() -> {
+                failing.execute(() -> followed.complete(true));
+                SameThreadExecutor.releaseFollowers();
+            });
+
+            assertThat(Patience.get(followed)).isTrue();
+            assertThat(submissions).hasValue(3);
+        } finally {
+            failing.shutdown();
+        }
+    }
+
+    @Test
     void everyTaskOfALargeTreeRunsExactlyOnce() throws InterruptedException {
         int depth = 16;
         CountDownLatch left = new CountDownLatch(1 << depth);
