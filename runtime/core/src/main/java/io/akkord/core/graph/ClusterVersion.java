@@ -13,7 +13,7 @@ public final class ClusterVersion {
     public static final int OLDEST = 2;
 
     /** The highest version that this build understands. */
-    public static final int NEWEST = ClusterFeature.values()[ClusterFeature.values().length - 1].version();
+    public static final int NEWEST = 5;
 
     private ClusterVersion() {}
 }
