@@ -1,5 +1,6 @@
 package io.akkord.array;
 
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -181,10 +182,11 @@ class SavedOverTest {
         for (Runnable write : List.<Runnable>of(
                 () -> arrays.writeZarr(numbers(50), folder + "/zarr", 2),
                 () -> arrays.writeZarr(numbers(50), folder + "/days", 2),
-                () -> arrays.writeNpyStack(numbers(50), folder + "/stack"),
-                () -> arrays.writeNpyStack(numbers(50), folder.toString()))) {
+                () -> arrays.writeNpyStack(numbers(50), folder + "/stack"))) {
             assertThatThrownBy(write::run).hasMessageContainingAll("exists there already", "overwriting()");
         }
+        assertThatThrownBy(() -> arrays.writeNpyStack(numbers(50), folder.toString()))
+                .hasMessageContaining("1.npy, which is no part of a stack");
         assertThatThrownBy(() -> arrays.overwriting().writeZarr(numbers(50), folder.toString()))
                 .hasMessageContaining("no part of a Zarr array");
         assertThat(List.of(arrays.zarr(folder + "/zarr"), arrays.npyStack(folder + "/stack")))
@@ -194,7 +196,20 @@ class SavedOverTest {
     }
 
     @Test
-    void nothingRemainsOfAnArrayWithOtherAxesOrAttributes() throws IOException {
+    void aStoredGraphOfAnEarlierReleaseStillReplaces() {
+ChunkedArrays arrays = ChunkedArrays.in(session);
+ChunkedArrays earlier = ChunkedArrays.in(new Version4Session());
+arrays.writeZarr(numbers(0), folder + "/zarr");
+arrays.writeNpyStack(numbers(0), folder + "/stack");
+
+earlier.writeZarr(numbers(50), folder + "/zarr");
+earlier.writeNpyStack(numbers(50), folder + "/stack");
+
+assertThat(List.of(arrays.zarr(folder + "/zarr"), arrays.npyStack(folder + "/stack"))).allSatisfy(array -> assertThat(array.compute(session)).isEqualTo(numbers(50).compute(session)));
+}
+
+@Test
+void nothingRemainsOfAnArrayWithOtherAxesOrAttributes() throws IOException {
         ChunkedArrays arrays = ChunkedArrays.in(session).overwriting();
         arrays.writeZarr(numbers(0), folder.toString(), 2);
         Files.writeString(folder.resolve(".zattrs"), "{\"scale_factor\": 0.01}");

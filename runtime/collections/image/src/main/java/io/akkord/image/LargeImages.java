@@ -1,5 +1,7 @@
 package io.akkord.image;
 
+import io.akkord.api.Operation3;
+import io.akkord.api.Operation2;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.os.LocalPath;
@@ -19,7 +21,6 @@ import io.akkord.storage.Storage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Processes images that are too large for one task as chunked arrays.
@@ -153,15 +154,15 @@ public final class LargeImages {
      * task needs enough scratch space for the entire file.
      */
     public static Task<String> save(Chunked image, String url) {
-        return save(image, url, Optional.empty());
+        return save(image, url, false);
     }
 
     /** Returns a task like {@link #save(Chunked, String)} that also overwrites an existing file. */
     public static Task<String> replace(Chunked image, String url) {
-        return save(image, url, Optional.of(true));
+        return save(image, url, true);
     }
 
-    private static Task<String> save(Chunked image, String url, Optional<Boolean> overwrites) {
+    private static Task<String> save(Chunked image, String url, boolean overwrites) {
         requireImage(image);
         if (image.size() > TiffParts.MOST_BYTES) {
             throw new IllegalArgumentException("the image has " + image.size()
@@ -171,18 +172,19 @@ public final class LargeImages {
                 FileNames.absolute(url),
                 Math.toIntExact(image.shape()[1]),
                 Math.toIntExact(image.shape()[0]),
-                image.rank() == 2 ? 1 : CHANNELS,
-                overwrites);
+                image.rank() == 2 ? 1 : CHANNELS);
         Chunked tiles = image.rank() == 2
                 ? image.rechunk(TiffParts.SIDE, TiffParts.SIDE)
                 : image.rechunk(TiffParts.SIDE, TiffParts.SIDE, CHANNELS);
         List<Task<Block>> chunks = tiles.tasks();
-        List<Task<Integer>> written = new ArrayList<>();
+        Operation3<TiffParts, Integer, Block, Integer> write = overwrites ? TiffParts::writeReplacement : TiffParts::write;
+Operation2<TiffParts, List<Integer>, String> join = overwrites ? TiffParts::joinReplacement : TiffParts::join;
+List<Task<Integer>> written = new ArrayList<>();
         for (int number = 0; number < chunks.size(); number++) {
-            written.add(Task.combine(TiffParts::write, Task.literal(parts), Task.literal(number), chunks.get(number))
+            written.add(Task.combine(write, Task.literal(parts), Task.literal(number), chunks.get(number))
                     .effect());
         }
-        return Task.combine(TiffParts::join, Task.literal(parts), Task.gather(written))
+        return Task.combine(join, Task.literal(parts), Task.gather(written))
                 .effect();
     }
 

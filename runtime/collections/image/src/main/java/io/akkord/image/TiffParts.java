@@ -1,7 +1,6 @@
 package io.akkord.image;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.internal.Added;
 import io.akkord.array.Block;
 import io.akkord.array.Region;
 import io.akkord.image.raster.ImageException;
@@ -17,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import javax.imageio.IIOImage;
@@ -34,27 +32,21 @@ import javax.imageio.stream.ImageOutputStream;
  * @param width the image width in pixels
  * @param height the image height in pixels
  * @param channels 1 for grayscale or 3 for RGB
- * @param overwrites whether an existing file may be replaced; empty means no
  */
 public record TiffParts(
         String file,
         int width,
         int height,
-        int channels,
-        @Added Optional<Boolean> overwrites) {
+        int channels) {
 
     /** Rows and columns of a tile: a multiple of 16, as the format wants it. */
     static final int SIDE = 1024;
     /** Offsets have 32 bits; the last mebibytes are for what stands beside the samples. */
     static final long MOST_BYTES = (4L << 30) - (16 << 20);
 
-    /** Describes a file that must not exist yet. */
-    public TiffParts(String file, int width, int height, int channels) {
-        this(file, width, height, channels, Optional.empty());
-    }
 
-    private boolean isTaken(Storage storage) throws IOException {
-        return !overwrites.orElse(false) && storage.find(file).isPresent();
+    private boolean isTaken(Storage storage, boolean overwrites) throws IOException {
+return !overwrites && storage.find(file).isPresent();
     }
 
     private ImageException taken() {
@@ -102,10 +94,19 @@ public record TiffParts(
 
     /** Writes one tile next to the output file and returns the checksum of its pixels. */
     public static int write(TiffParts parts, int number, Block block) {
+return write(parts, number, block, false);
+}
+
+/** Like {@link #write}, for a file that may exist. */
+public static int writeReplacement(TiffParts parts, int number, Block block) {
+return write(parts, number, block, true);
+}
+
+private static int write(TiffParts parts, int number, Block block, boolean overwrites) {
         byte[] samples = TileSteps.raster(block).pixels();
         try {
             Storage storage = Storage.guarded();
-            if (parts.isTaken(storage)) {
+            if (parts.isTaken(storage, overwrites)) {
                 throw parts.taken();
             }
             storage.write(parts.part(number), Storage.Content.of(samples));
@@ -121,12 +122,21 @@ public record TiffParts(
      * @param written the checksum that {@link #write} returned for each tile
      */
     public static String join(TiffParts parts, List<Integer> written) {
+return join(parts, written, false);
+}
+
+/** Like {@link #join}, but also overwrites an existing file. */
+public static String joinReplacement(TiffParts parts, List<Integer> written) {
+return join(parts, written, true);
+}
+
+private static String join(TiffParts parts, List<Integer> written, boolean overwrites) {
         Storage storage = Storage.guarded();
         try {
             // The first part goes first: while it is there, all are.
             if (storage.find(parts.part(0)).isPresent()) {
-                if (!parts.isTaken(storage)) {
-                    parts.writeWhole(storage, written);
+                if (!parts.isTaken(storage, overwrites)) {
+                    parts.writeWhole(storage, written, overwrites);
                 } else if (!parts.isJoined(written)) {
                     throw parts.taken();
                 }
@@ -168,13 +178,13 @@ public record TiffParts(
     }
 
     /** The writer goes back in its file, so it needs a local one. */
-    private void writeWhole(Storage storage, List<Integer> written) throws IOException {
+    private void writeWhole(Storage storage, List<Integer> written, boolean overwrites) throws IOException {
         boolean isLocal = !Storage.isUrl(file);
         Path folder = isLocal ? Path.of(folder()) : TaskEnvironment.current().scratch();
         Path draft = folder.resolve(UUID.randomUUID() + ".tmp");
         try {
             writeTo(draft, written);
-            if (isTaken(storage) && !isJoined(written)) {
+            if (isTaken(storage, overwrites) && !isJoined(written)) {
                 throw taken();
             }
             if (isLocal) {

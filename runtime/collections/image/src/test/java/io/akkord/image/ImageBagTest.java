@@ -1,5 +1,6 @@
 package io.akkord.image;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -176,7 +177,20 @@ class ImageBagTest {
     }
 
     @Test
-    void anImageUnderAnotherNameIsNotWrittenOverEither() throws IOException {
+    void aStoredGraphOfAnEarlierReleaseStillReplaces() throws IOException {
+write("card/a.png", TestImages.of(8, 6, 3, 1));
+write("archive/a.png", TestImages.of(10, 6, 3, 2));
+Path archive = folder.resolve("archive");
+Session earlier = new Version4Session();
+
+earlier.compute(Images.files(folder + "/card").save(archive, "png"));
+assertThat(Image.read(archive + "/a.png").width()).isEqualTo(8);
+earlier.compute(Images.of(Map.of("a", Task.literal(Raster.black(4, 4, 3)))).save(archive, "png"));
+assertThat(Image.read(archive + "/a.png").width()).isEqualTo(4);
+}
+
+@Test
+void anImageUnderAnotherNameIsNotWrittenOverEither() throws IOException {
         write("photos/a.png", TestImages.of(8, 6, 3, 1));
         Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("photos"));
         ImageBag images = Images.files(folder + "/photos");

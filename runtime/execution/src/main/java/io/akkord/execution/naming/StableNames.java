@@ -22,13 +22,15 @@ import org.jspecify.annotations.Nullable;
  * first that it had, wherever it has moved since: so each build finds what an earlier one has stored, and names it alike.
  *
  * <p>A library is a package {@code io.akkord.NAME} in which there is a file {@value #FILE}. A line of it is {@code
- * first.Name=present.Name}; nested classes follow theirs. Safe for use by several threads.
+ * first.Name=present.Name}; nested classes follow theirs. If the meaning of an operation has changed with version 5, the file
+ * {@value #CHANGES} beside it has a line {@code first.Name.method=methodWithFormerMeaning}. Safe for use by several threads.
  */
 public final class StableNames {
 
     static final String FILE = "moved-classes.properties";
 
-    private static final String ROOT = "io.akkord.";
+    private static final String CHANGES = "changed-operations.properties";
+private static final String ROOT = "io.akkord.";
     private static final Pattern IN_DESCRIPTOR = Pattern.compile("L(io/akkord/[^;]+);");
 
     private static final ClassValue<String> FIRST = new ClassValue<>() {
@@ -39,7 +41,7 @@ public final class StableNames {
     };
 
     /** The classes of a library that have moved, by their first name and by their present one. */
-    private record Moves(Map<String, String> present, Map<String, String> first) {}
+    private record Moves(Map<String, String> present, Map<String, String> first, Properties formerMethods) {}
 
     /** Each search for a file goes through the whole class path, so the results are shared. */
     private static final Map<ClassLoader, Map<String, Optional<Moves>>> BY_LOADER =
@@ -82,7 +84,12 @@ public final class StableNames {
         return rename(name, each -> moved(each, moves(each).map(Moves::first)));
     }
 
-    /** The descriptor of a method with the present names of its classes. */
+    /** The method that does what an operation did in earlier releases, which nearly always is its own. */
+public String formerMethod(String className, String method) {
+return moves(className).map(library -> library.formerMethods().getProperty(className + "." + method)).orElse(method);
+}
+
+/** The descriptor of a method with the present names of its classes. */
     public String presentIn(String descriptor) {
         return replace(descriptor, this::present);
     }
@@ -126,18 +133,24 @@ public final class StableNames {
     }
 
     private static Optional<Moves> read(ClassLoader loader, String library) {
-        try (InputStream file = loader.getResourceAsStream(library.replace('.', '/') + "/" + FILE)) {
+        return lines(loader, library, FILE).map(lines -> {
+            Moves moves = new Moves(new HashMap<>(), new HashMap<>(), lines(loader, library, CHANGES).orElseGet(Properties::new));
+            lines.stringPropertyNames().forEach(first -> {
+                moves.present().put(first, lines.getProperty(first));
+                moves.first().put(lines.getProperty(first), first);
+            });
+            return moves;
+        });
+    }
+
+    private static Optional<Properties> lines(ClassLoader loader, String library, String name) {
+        try (InputStream file = loader.getResourceAsStream(library.replace('.', '/') + "/" + name)) {
             if (file == null) {
                 return Optional.empty();
             }
             Properties lines = new Properties();
             lines.load(new InputStreamReader(file, StandardCharsets.UTF_8));
-            Moves moves = new Moves(new HashMap<>(), new HashMap<>());
-            lines.stringPropertyNames().forEach(first -> {
-                moves.present().put(first, lines.getProperty(first));
-                moves.first().put(lines.getProperty(first), first);
-            });
-            return Optional.of(moves);
+            return Optional.of(lines);
         } catch (IOException e) {
             throw new UncheckedIOException("the names of the library " + library + " cannot be read", e);
         }

@@ -39,8 +39,7 @@ public final class Stack {
     public static String writePart(String directory, Block block) {
         ArrayFile folder = ArrayFile.of(directory);
         try {
-            // Release 0.4 wrote replacements with this operation, so their writes are left to the commit.
-            if (exists(folder) && folder.names().stream().noneMatch(name -> name.startsWith(ArrayFolder.REPLACEMENT))) {
+            if (exists(folder)) {
                 throw ArrayFolder.taken();
             }
         } catch (IOException e) {

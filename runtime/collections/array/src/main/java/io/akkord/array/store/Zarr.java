@@ -56,11 +56,13 @@ public final class Zarr {
         return array.read(ArrayFile.of(chunk.directory()), new Region(from, chunk.shape(), meta.shape()));
     }
 
-    /** Begins a save that writes its chunks in place, and so fails if there is an array; stored graphs have such tasks. */
+    /** Begins a save that writes its chunks in place of any array; stored graphs have such tasks. */
     public static String begin(String directory) {
         ArrayFile path = ArrayFile.of(directory);
         try {
-            StagedZarr.requireWritable(path, false);
+            StagedZarr.requireWritable(path, true);
+path.resolve(SECOND).delete();
+path.resolve(THIRD).delete();
             return directory;
         } catch (IOException e) {
             throw path.notSaved(e);
