@@ -1,5 +1,8 @@
 package io.akkord.persistence.replay;
 
+import io.akkord.core.await.Given;
+import io.akkord.api.Schedule;
+import java.time.ZoneOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.core.message.Failure;
@@ -17,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** States as programs of each version wrote them: histories may begin with one, so they must be readable for ever. */
 class SnapshotGoldenTest {
 
-    private static final int WRITTEN = 6;
+    private static final int WRITTEN = 10;
 
     private static Path file(int version) {
         return Path.of("src/test/resources/golden/snapshots/v" + version + ".bin");
@@ -54,8 +57,28 @@ class SnapshotGoldenTest {
                                 || fact instanceof GraphEvent.TaskFailed))
                 .map(fact -> version < 6 ? beforeVersionSix(fact) : fact)
                 .forEach(state::apply);
-        return state;
-    }
+laterFacts(version).forEach(state::apply);
+return state;
+}
+
+/** What each version from 8 on has added to the state. */
+private static List<GraphEvent> laterFacts(int version) {
+List<GraphEvent> facts = new ArrayList<>();
+if (version >= 8) {
+facts.add(new GraphEvent.SignalReceived(1, "go", Given.of(new byte[] {1}), 10));
+facts.add(new GraphEvent.ScheduleSet(new Schedule("@hourly", ZoneOffset.UTC), new byte[] {2}, 11));
+facts.add(new GraphEvent.RunDue(3_600_000));
+}
+if (version >= 9) {
+facts.add(new GraphEvent.TypedSignalReceived(new GraphEvent.SignalReceived(2, "stop", Given.of(new byte[] {3}), 12), List.of("java.lang.Long")));
+facts.add(new GraphEvent.ValueExposed("progress", new byte[] {4}));
+facts.add(new GraphEvent.GraphPaused("ada", "maintenance", 13_000));
+}
+if (version >= 10) {
+facts.add(new GraphEvent.SharingSet("reports", 2, 3, "ada", 14_000));
+}
+return facts;
+}
 
     private static GraphEvent beforeVersionSix(GraphEvent fact) {
         if (fact instanceof GraphEvent.TaskFailed failed) {
@@ -73,7 +96,7 @@ class SnapshotGoldenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 4, 5, 6})
+    @ValueSource(ints = {3, 4, 5, 6, 8, 9, 10})
     void whatAVersionWroteIsReadAsTheStateThatItWas(int version) throws IOException {
         GraphState read = GraphState.fromSnapshot(Files.readAllBytes(file(version)));
         assertThat(read.toSnapshot()).isEqualTo(state(version).toSnapshot());

@@ -22,7 +22,7 @@ import java.util.List;
  * and the caller receives a {@link TaskFailedException}. The object must be serializable in the same way as a task
  * result. This class is thread-safe.
  *
- * <p>From cluster version 4 on, an entity keeps only its latest states and the answers to its last 4,000 calls. It remembers
+ * <p>An entity keeps only its latest states and the answers to its last 4,000 calls. It remembers
  * all keys of {@code callOnce}, so the repetition of a call whose answer is gone does not run, but throws a
  * {@link GraphNotFoundException}.
  *

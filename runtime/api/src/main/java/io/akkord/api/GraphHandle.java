@@ -106,7 +106,7 @@ public interface GraphHandle<T> {
      * the same class with the same signature. A successor receives the values that the previous lambda has captured.
      *
      * <p>The stage also fails with {@link GraphRejectedException} if a lambda that still has to run gets none of its
-     * candidates, or if the cluster's version is below 4.
+     * candidates.
      *
      * @param successors a candidate, such as {@code Shop.java:12}, for the id of each lambda. Ids that the graph does not
      *     have are ignored

@@ -400,8 +400,8 @@ public interface Session extends AutoCloseable {
      * @param workflow the task of the run that is started if none is running
      * @param name the name of the signal, with 1 to 200 characters
      * @param value the value for the waiting task, which is limited to 120 KiB together with the workflow's arguments
-     * @throws GraphRejectedException if the last run has failed, in which case you must retry or delete it, if the running
-     *     workflow expects a different type, or if the cluster's version is below 4
+     * @throws GraphRejectedException if the last run has failed, in which case you must retry or delete it, or if the running
+     *     workflow expects a different type
      */
     default void signalWithStart(String graph, Task<?> workflow, String name, Object value) {
         signalWithStart(graph, workflow, name, value, GeneratedKeys.next(this));
@@ -416,8 +416,8 @@ public interface Session extends AutoCloseable {
      * @param name the name of the signal, with 1 to 200 characters
      * @param value the value for the waiting task, which is limited to 120 KiB together with the workflow's arguments
      * @param idempotencyKey the id of a message that may be delivered more than once, such as a webhook event
-     * @throws GraphRejectedException if the last run has failed, in which case you must retry or delete it, if the running
-     *     workflow expects a different type, or if the cluster's version is below 4
+     * @throws GraphRejectedException if the last run has failed, in which case you must retry or delete it, or if the running
+     *     workflow expects a different type
      */
     default void signalWithStart(String graph, Task<?> workflow, String name, Object value, String idempotencyKey) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement signalWithStart");
@@ -679,7 +679,7 @@ public interface Session extends AutoCloseable {
      *
      * @param next the task of the new run, which is usually the same workflow with other arguments
      * @throws GraphRejectedException if the graph has no name or no journal, if the caller's result is not the only output of
-     *     the graph, if the caller is inside of {@link Saga#run}, or if the cluster's version is below 4
+     *     the graph, or if the caller is inside of {@link Saga#run}
      * @throws IllegalStateException if this session is not the {@linkplain #current() session of a running task}
      */
     default <T> T continueAsNew(Task<T> next) {

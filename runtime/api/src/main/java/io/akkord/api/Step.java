@@ -13,7 +13,6 @@ import java.lang.annotation.Target;
  * <p>The journal refers to the method by this name, so you can edit, rename, move or recompile it while workflows are
  * open. A step corresponds to an activity in Temporal. It is recorded only if a session computes its task, and not if
  * other code calls the method directly. A workflow, a pure task, a collection or a stream whose function does so is refused.
- * Before cluster version 4, the method runs as an ordinary effect.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

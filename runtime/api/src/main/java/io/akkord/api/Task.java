@@ -294,7 +294,7 @@ public final class Task<T> {
 
     /**
      * Returns a lazy task that runs the {@link Workflow} with this name. The calling program needs none of its classes. The
-     * task fails if no worker has such a workflow with this number of parameters. It requires cluster version 4.
+     * task fails if no worker has such a workflow with this number of parameters. 
      *
      * @param name the declared name of the workflow
      * @param arguments its arguments, which may be null. A string for a parameter of another type is read as JSON

@@ -39,8 +39,7 @@ class ExhaustiveTest {
 
         // Simulated operations are no lambdas, so they have no candidates for a successor.
         all.remove(ToSupervisor.Candidates.class);
-        // In the newest version, this report travels inside of another one.
-        all.remove(ToSupervisor.Diverged.class);
+        
 
         assertThat(occurred).isEqualTo(all);
     }

@@ -13,6 +13,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Added {
-    /** The features without which the component is left out even if it is present, so that older nodes can read the record. */
+    /** The features without which the component is left out even if it is present, so that a stored graph keeps its content. */
     ClusterFeature[] requires() default {};
 }

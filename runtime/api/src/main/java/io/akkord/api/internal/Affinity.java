@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * Keeps the tasks of one partition on one worker, also across graphs, so that they find what the worker has cached. They
- * leave it only while other graphs block it. An affinity is stored in the place of {@link TaskOptions#node()}, and needs the newest cluster version.
+ * leave it only while other graphs block it. An affinity is stored in the place of {@link TaskOptions#node()}.
  *
  * <p>The partitions of a group are spread by rendezvous hashing with bounded loads (Mirrokni, Thorup and Zadimoghaddam, 2018).
  * Each takes its best worker that has less than an even share, so few of them move when a worker comes or goes.

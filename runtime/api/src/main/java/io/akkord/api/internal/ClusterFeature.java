@@ -63,6 +63,7 @@ public enum ClusterFeature {
     STREAM_OUTBOX(4, "streams that store their output"),
     IMAGE_VALUES(4, "images as values, and images with 16 bits"),
     COMMIT_TIMES(4, "one time for all events of a commit"),
+    PROTECTED_OUTPUTS(5, "saves that refuse existing data"),
     ;
 
     private final int version;

@@ -22,15 +22,7 @@ public interface RuntimeSession {
     /** A session whose calls are not recorded as those of a task, and which keeps the task's slot while it waits. */
     Session unrecorded();
 
-    /** Whether the cluster's version has a feature. It fails if no coordinator answers. */
-    default boolean supports(ClusterFeature feature) {
-        return true;
-    }
 
-    /** Whether the graph of the session's task may use a feature. Unlike {@link #supports}, this asks no coordinator. */
-    default boolean graphSupports(ClusterFeature feature) {
-        return true;
-    }
 
     /**
      * Returns a value that a replay of the session's task gets again. It reaches the journal with the task's next call. A replay also

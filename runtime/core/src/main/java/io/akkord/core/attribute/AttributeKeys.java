@@ -6,7 +6,7 @@ import java.time.Instant;
 /** Lists the attributes of submissions, statuses and refusals that are not public. */
 public final class AttributeKeys {
 
-    /** The cluster version that the client of a submission reads. It is not set for the oldest one. */
+    /** The version in which a graph was submitted. It is not set for the oldest one. */
     public static final Key<Integer> READER_VERSION = new Key<>("reader-version", Integer::valueOf);
 
     public static final Key<String> OWNER = text("owner");

@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The recorded state of a graph that is a schedule: its times, policies and work, and how far its runs have come. Only events change it.
- *
- * <p>The events of cluster versions before 4 change only what {@link #writeTo} stores, so their snapshots stay complete.
  */
 public final class ScheduleState {
     /** What each run is submitted with fits into one message. */
@@ -64,7 +62,7 @@ public final class ScheduleState {
         catchUpMillis = windowMillis;
     }
 
-    /** A run becomes due and starts in one step, as it does before cluster version 4. */
+    /** A run becomes due and starts in one step, as it did before release 0.4. */
     public void due(long dueMillis) {
         lastMillis = dueMillis;
         nextMillis = times().after(dueMillis);
@@ -113,7 +111,7 @@ public final class ScheduleState {
         nextMillis = firstOpenAfter(wallMillis);
     }
 
-    /** Of the runs before cluster version 4 only the last one is known. The names of the others keep them from running again. */
+    /** Of the runs before release 0.4 only the last one is known. The names of the others keep them from running again. */
     private void notePassedBeforeUpgrade() {
         if (passed.isEmpty() && lastMillis > 0) {
             passed.add(lastMillis, lastMillis, times());
@@ -228,7 +226,7 @@ public final class ScheduleState {
         }
     }
 
-    /** Writes what a schedule has gained with cluster version 4. */
+    /** Writes what a schedule has gained with release 0.4. */
     public void writeRestTo(PackedWriter out) {
         if (isSet()) {
             waiting.writeTo(out.text(overlap.name()).unsigned(catchUpMillis));

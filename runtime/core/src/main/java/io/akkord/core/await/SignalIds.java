@@ -65,19 +65,13 @@ final class SignalIds {
         }
     }
 
-    void writeTo(PackedWriter out, boolean withArrivals) {
-        if (withArrivals) {
-            out.signed(forgottenUntil);
-        }
-        out.unsigned(all.size());
+    void writeTo(PackedWriter out) {
+        out.signed(forgottenUntil).unsigned(all.size());
         for (Long id : all) {
-            out.fixedLong(id);
-            if (withArrivals) {
-                Long arrived = forgettable.get(id);
-                out.oneByte(arrived == null ? 0 : 1);
-                if (arrived != null) {
-                    out.signed(arrived);
-                }
+            Long arrived = forgettable.get(id);
+            out.fixedLong(id).oneByte(arrived == null ? 0 : 1);
+            if (arrived != null) {
+                out.signed(arrived);
             }
         }
     }

@@ -240,34 +240,28 @@ public final class WaitTable {
         return signals.computeIfAbsent(name, any -> new ArrayList<>());
     }
 
-    /** The task takes the oldest signal of its name and type, if there is one. The format is that of the graph's snapshots. */
-    public void takeSignal(int task, Format format) {
+    /** The task takes the oldest signal of its name and type, if there is one.  */
+    public void takeSignal(int task) {
         Awaited.Signal wait = (Awaited.Signal) awaited(task);
         int place = placeFor(wait);
         taken.put(task, NOTHING);
         if (place >= 0) {
             signals.computeIfPresent(wait.name(), (name, kept) -> {
-                hold(task, kept.remove(place), format);
+                taken.put(task, kept.remove(place));
                 untaken--;
                 return kept.isEmpty() ? null : kept;
             });
         }
     }
 
-    private void hold(int task, Value value, Format format) {
-        taken.put(task, format == Format.WITH_RUNS ? value : value.at(FIRST_HELD + task));
-    }
 
     private LongStream unreadArrivals() {
         return signals.values().stream().flatMap(List::stream).mapToLong(Value::arrival);
     }
 
     /** The signal that a task {@linkplain #holdsSignal holds} is the oldest of its name again. */
-    public void returnSignal(int task, Format format) {
-        Value held = Objects.requireNonNull(taken.remove(task));
-        Value value = format == Format.WITH_RUNS
-                ? held
-                : held.at(unreadArrivals().min().orElse(0) - 1);
+    public void returnSignal(int task) {
+Value value = Objects.requireNonNull(taken.remove(task));
         List<Value> kept = keptAs(((Awaited.Signal) awaited(task)).name());
         // It may overtake an older signal of another type.
         long arrival = kept.isEmpty()
@@ -331,7 +325,7 @@ public final class WaitTable {
         return dueMillis.isEmpty() && taken.isEmpty() && signalIds.isEmpty();
     }
 
-    public void writeTo(PackedWriter out, Format format) {
+    public void writeTo(PackedWriter out) {
         out.unsigned(dueMillis.size());
         dueMillis.forEach((task, due) -> out.unsigned(task).signed(due));
         long[] order = LongStream.concat(
@@ -341,14 +335,14 @@ public final class WaitTable {
                 .toArray();
         out.unsigned(taken.size());
         taken.forEach((task, value) ->
-                write(out.unsigned(task), holdsSignal(task) ? ranked(value, order) : value.at(0), format));
+                write(out.unsigned(task), holdsSignal(task) ? ranked(value, order) : value.at(0)));
         out.unsigned(untaken);
         // Older formats store the order of arrival only as the order of this list.
         signals.entrySet().stream()
                 .flatMap(named -> named.getValue().stream().map(value -> Map.entry(named.getKey(), value)))
                 .sorted(Comparator.comparingLong(named -> named.getValue().arrival()))
-                .forEach(named -> write(out.text(named.getKey()), ranked(named.getValue(), order), format));
-        signalIds.writeTo(out, format == Format.WITH_RUNS);
+                .forEach(named -> write(out.text(named.getKey()), ranked(named.getValue(), order)));
+        signalIds.writeTo(out);
     }
 
     /** Only the order is stored, because the numbers depend on the snapshot from which a state was restored. */
@@ -356,15 +350,11 @@ public final class WaitTable {
         return value.at(Arrays.binarySearch(order, value.arrival()));
     }
 
-    private static void write(PackedWriter out, Value value, Format format) {
+    private static void write(PackedWriter out, Value value) {
         value.given().writeTo(out);
-        if (format != Format.PLAIN) {
-            out.unsigned(value.types().size());
-            value.types().forEach(out::text);
-        }
-        if (format == Format.WITH_RUNS) {
-            out.bytes(value.run()).unsigned(value.arrival());
-        }
+        out.unsigned(value.types().size());
+        value.types().forEach(out::text);
+        out.bytes(value.run()).unsigned(value.arrival());
     }
 
     /** Makes an empty table the one that was written. */
@@ -377,7 +367,8 @@ public final class WaitTable {
             if (task >= graph.taskCount()) {
                 throw new IllegalArgumentException("a value is held by task " + task + " of " + graph.taskCount());
             }
-            hold(task, read(in, format), format);
+            Value value = read(in, format);
+taken.put(task, format == Format.WITH_RUNS ? value : value.at(FIRST_HELD + task));
         }
         for (int n = in.unsignedInt(); n > 0; n--) {
             keptAs(in.text()).add(read(in, format));

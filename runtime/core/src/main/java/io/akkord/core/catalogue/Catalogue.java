@@ -100,7 +100,7 @@ public final class Catalogue {
         } else if (command instanceof CatalogueCommand.AdmitGraph admit) {
             quotas.admit(admit);
         } else if (command instanceof CatalogueCommand.ReportUsage report) {
-            quotas.report(state, report, isOpen(report.usage().graph()));
+            quotas.report(state, report.usage(), isOpen(report.usage().graph()));
         } else {
             return slots.handle(command);
         }
@@ -170,7 +170,7 @@ public final class Catalogue {
             state.trim(CatalogueWriter.CLOSED_KEPT);
         }
         register.tick(() -> {
-            host.onTick(state.open().size(), slots.withSlots(quotas.useByOwner()));
+            host.onTick(state.open().size(), quotas.useByOwner(slots::usedBy));
             waker.eachSecond();
             names.eachSecond(timers.wallMillis(), state.isIndexed());
             if (refusal.isEmpty()) {

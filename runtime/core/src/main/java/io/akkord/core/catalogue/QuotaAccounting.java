@@ -1,18 +1,15 @@
 package io.akkord.core.catalogue;
 
+import java.util.function.ToIntFunction;
 import io.akkord.core.catalogue.CatalogueState.Charge;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
-import io.akkord.core.protocol.Recipient;
 import io.akkord.core.quota.Accounts;
-import io.akkord.core.quota.Share;
 import io.akkord.core.quota.Usage;
 import io.akkord.core.time.Timers;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Keeps the catalogue's {@link Accounts}, by which the quotas of owners are checked. A graph is charged in the journal
@@ -21,7 +18,6 @@ import java.util.Optional;
 final class QuotaAccounting {
 
     private final Accounts accounts = new Accounts();
-    private final Map<String, Recipient<CatalogueReply>> supervisors = new HashMap<>();
     private final Map<String, Charge> unrecorded = new LinkedHashMap<>();
 
     private final Timers timers;
@@ -42,29 +38,28 @@ final class QuotaAccounting {
     }
 
     /** @param isEntered whether the catalogue has the graph, or is about to record it */
-    void report(CatalogueState state, CatalogueCommand.ReportUsage report, boolean isEntered) {
-        Usage usage = report.usage();
+    void report(CatalogueState state, Usage usage, boolean isEntered) {
         Charge charge = new Charge(usage.owner(), usage.storedBytes());
         Charge recorded = state.charges().get(usage.graph());
         if (isEntered && (recorded == null || (usage.ended() && !recorded.equals(charge)))) {
             unrecorded.put(usage.graph(), charge);
             accounts.keep(usage.graph(), usage.owner(), usage.storedBytes(), !usage.ended());
         }
-        supervisors.put(usage.graph(), report.replyTo());
-        tell(accounts.report(usage, now()));
+        
+        accounts.report(usage, now());
     }
 
-    Map<String, Accounts.Use> useByOwner() {
-        return accounts.useByOwner();
+    Map<String, Accounts.Use> useByOwner(ToIntFunction<String> slots) {
+return accounts.useByOwner(slots);
     }
 
     void closed(String graph) {
-        tell(accounts.close(graph));
+        accounts.close(graph);
     }
 
     void gone(String graph) {
         unrecorded.remove(graph);
-        tell(accounts.forget(graph));
+        accounts.forget(graph);
     }
 
     /** Withdraws a charge, which would pass to the next graph of the name because an indexed catalogue records no deletions. */
@@ -73,10 +68,7 @@ final class QuotaAccounting {
     }
 
     void eachSecond() {
-        for (String graph : accounts.silent(now())) {
-            supervisors.remove(graph);
-            tell(accounts.lapse(graph));
-        }
+        accounts.silent(now()).forEach(accounts::lapse);
     }
 
     /** Returns the new charges, which must be recorded after the events that open their graphs. */
@@ -86,10 +78,6 @@ final class QuotaAccounting {
         return events;
     }
 
-    private void tell(Map<String, Share> shares) {
-        shares.forEach((graph, share) -> Optional.ofNullable(supervisors.get(graph))
-                .ifPresent(supervisor -> supervisor.tell(new CatalogueReply.Granted(share))));
-    }
 
     private long now() {
         return timers.nanos() / 1_000_000;

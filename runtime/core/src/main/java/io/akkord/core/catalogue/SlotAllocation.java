@@ -5,10 +5,7 @@ import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.Recipient;
-import io.akkord.core.quota.Accounts;
 import io.akkord.core.time.Timers;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Connects the {@link Allocator} to supervisors, to the workers and to the waking of passivated graphs. */
 final class SlotAllocation {
@@ -99,10 +96,7 @@ final class SlotAllocation {
         allocator.allocate(timers.nanos());
     }
 
-    Map<String, Accounts.Use> withSlots(Map<String, Accounts.Use> byOwner) {
-        Map<String, Accounts.Use> all = new TreeMap<>(byOwner);
-        all.replaceAll((owner, use) ->
-                new Accounts.Use(use.slots() + allocator.usedBy(owner), use.openGraphs(), use.storedBytes()));
-        return all;
+    int usedBy(String owner) {
+        return allocator.usedBy(owner);
     }
 }

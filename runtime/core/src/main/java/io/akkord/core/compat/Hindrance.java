@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The text that says why a program's code was not sent. Below cluster version 4, the label of a query precedes it, and the
+ * The text that says why a program's code was not sent. In release 0.3, the label of a query precedes it, and the
  * trace context and the provenance follow it, each on a line of its own.
  */
 public record Hindrance(String whyNotSent, Attributes attributes) {
@@ -60,23 +60,6 @@ public record Hindrance(String whyNotSent, Attributes attributes) {
                         attributes.with(AttributeKeys.TRACE_CONTEXT, whyNotSent.substring(at + TRACE.length())));
     }
 
-    public String text() {
-        return attributes.get(AttributeKeys.QUERY_ID).map(this::queryLine).orElse("")
-                + whyNotSent
-                + attributes.get(AttributeKeys.TRACE_CONTEXT).map(TRACE::concat).orElse("")
-                + attributes
-                        .get(AttributeKeys.OWNER)
-                        .map(owner -> BY + owner + WITH + value(AttributeKeys.PROGRAM))
-                        .orElse("");
-    }
 
-    private String queryLine(String id) {
-        byte[] sql = value(AttributeKeys.QUERY_TEXT).getBytes(StandardCharsets.UTF_8);
-        return "Query " + id + " " + value(AttributeKeys.QUERY_STEP) + " "
-                + Base64.getEncoder().encodeToString(sql) + "\n";
-    }
 
-    private String value(Attributes.Key<String> key) {
-        return attributes.get(key).orElse("");
-    }
 }

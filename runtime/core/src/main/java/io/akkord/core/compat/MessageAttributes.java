@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Recovers attributes from the messages in which release 0.3 expresses them. Its clients still look for these words. */
+/** Recovers attributes from the messages in which release 0.3 expresses them.  */
 public final class MessageAttributes {
     private static final Pattern PAUSED = Pattern.compile("(?s)paused by .*? at (\\d{4}-[-\\dT:]+Z)");
     private static final Pattern RETRYING = Pattern.compile("retrying since (\\S+Z): ");
@@ -41,12 +41,4 @@ public final class MessageAttributes {
         }
     }
 
-    public static Attributes ofRefusal(String message) {
-        if (message.contains("the parts do not have the digest that was announced")) {
-            return Attributes.NONE.with(AttributeKeys.MIXED_PARTS, true);
-        }
-        return message.contains("there is nothing to accept")
-                ? Attributes.NONE.with(AttributeKeys.NOTHING_TO_ACCEPT, true)
-                : Attributes.NONE;
-    }
 }

@@ -1,5 +1,5 @@
 /**
- * Converts the texts in which cluster versions below 4 carry attributes. Only {@code FormerFormats} uses this package, and
+ * Reads the texts in which releases before 0.4 have stored attributes. Only {@code FormerFormats} uses this package, and
  * all its classes are stateless.
  */
 package io.akkord.core.compat;

@@ -1,10 +1,9 @@
 package io.akkord.core.graph;
 
-import io.akkord.api.internal.ClusterFeature;
 
 /**
  * Names a call that a body has made to its own graph. A call is {@linkplain #numbered numbered} by the attempt that made it
- * first, and a replay finds it again by its stored tasks. Before {@link ClusterFeature#CHECKED_REPLAY} it was named by its
+ * first, and a replay finds it again by its stored tasks. In release 0.2 it was named by its
  * content, as the parameters say.
  *
  * @param task whose body asks

@@ -1,12 +1,11 @@
 package io.akkord.core.graph;
 
-import io.akkord.api.internal.ClusterFeature;
 
 /**
- * The layout of an operation's fingerprint since {@link ClusterFeature#CODE_FINGERPRINTS}: a tag, a hash of the operation's own
+ * The layout of an operation's fingerprint : a tag, a hash of the operation's own
  * instructions, and a hash of all that these reach in its class. An older fingerprint is a hash of the whole class file.
  *
- * <p>The tag says how the instructions were hashed. Since {@link ClusterFeature#LAMBDA_SUCCESSORS} fingerprints are portable,
+ * <p>The tag says how the instructions were hashed. Since release 0.4 fingerprints are portable,
  * which means that they leave out the choices of the compiler. A portable fingerprint never equals an exact one.
  */
 public final class CodeFingerprint {

@@ -1,17 +1,13 @@
 package io.akkord.core.graph;
 
-import io.akkord.api.Attributes;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.compat.Hindrance;
 import io.akkord.core.compat.MessageAttributes;
 import io.akkord.core.graph.ProgramCode.ClassVersion;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 
-/** Converts between attributes and the formats without {@link ClusterFeature#ATTRIBUTES}. Only codecs need it. */
+/** Recovers attributes from what releases 0.2 and 0.3 have stored. Only codecs need it. */
 public final class FormerFormats {
     private FormerFormats() {}
 
@@ -21,15 +17,6 @@ public final class FormerFormats {
      */
     public record Program(String hash, String hindrance, List<ClassVersion> classes) {
 
-        /** An older client may submit the program again, so it must not name a version that this client cannot read. */
-        public static Program of(ProgramCode code) {
-            List<ClassVersion> classes = new ArrayList<>(code.classes());
-            code.attributes()
-                    .get(AttributeKeys.READER_VERSION)
-                    .map(version -> Math.min(version, ClusterFeature.ATTRIBUTES.version() - 1))
-                    .ifPresent(version -> classes.add(new ClassVersion("", version)));
-            return new Program(code.hash(), new Hindrance(code.whyNotSent(), code.attributes()).text(), classes);
-        }
 
         public ProgramCode current() {
             Hindrance parsed = Hindrance.parse(hindrance);
@@ -44,7 +31,7 @@ public final class FormerFormats {
         }
     }
 
-    /** Completes a status that was stored or sent without its attributes. */
+    /** Completes a status that was stored without its attributes. */
     public static GraphStatus withAttributes(GraphStatus status) {
         return status.withAttributes(
                 MessageAttributes.ofStatus(status.state(), status.message().orElse("")));
@@ -58,7 +45,4 @@ public final class FormerFormats {
                 .orElse(0L);
     }
 
-    public static Attributes ofRefusal(String message) {
-        return MessageAttributes.ofRefusal(message);
-    }
 }

@@ -1,6 +1,5 @@
 package io.akkord.core.graph;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.packed.PackedReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +9,7 @@ import java.util.Optional;
 
 /**
  * References to instances, such as Spring beans, among the captured arguments of an operation. An instance is not sent: the
- * worker that runs the task uses its own one of that name. They are written since {@link ClusterFeature#INSTANCES}.
+ * worker that runs the task uses its own one of that name. 
  */
 public final class InstanceReferences {
     /** The fingerprint that a worker reports for an operation if it lacks one of its instances. */

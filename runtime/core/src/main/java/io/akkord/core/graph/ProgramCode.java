@@ -1,7 +1,6 @@
 package io.akkord.core.graph;
 
 import io.akkord.api.Attributes;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.QueryLabel;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.attribute.AttributeCodec;
@@ -49,8 +48,7 @@ public record ProgramCode(String hash, String whyNotSent, List<ClassVersion> cla
     }
 
     /**
-     * The same program, whose client reads what this {@link ClusterVersion} allows. Workers write results and failures of the graph
-     * in no newer format, so that older clients keep working.
+     * The same program in a graph of this {@link ClusterVersion}, which selects the formats of its results and failures.
      */
     public ProgramCode reading(int version) {
         if (version == readableVersion()) {
@@ -76,10 +74,6 @@ public record ProgramCode(String hash, String whyNotSent, List<ClassVersion> cla
         return attributes.get(AttributeKeys.READER_VERSION).orElse(ClusterVersion.OLDEST);
     }
 
-    /** Whether it is stored and sent with its attributes, instead of in {@linkplain FormerFormats the former format}. */
-    public boolean encodesAttributes() {
-        return ClusterFeature.ATTRIBUTES.isIn(readableVersion());
-    }
 
     public ProgramCode from(Provenance client) {
         return with(attributes.with(AttributeKeys.OWNER, client.owner()).with(AttributeKeys.PROGRAM, client.program()));
@@ -139,13 +133,8 @@ public record ProgramCode(String hash, String whyNotSent, List<ClassVersion> cla
     }
 
     void writeTo(PackedWriter out) {
-        if (encodesAttributes()) {
-            SegmentCodec.writeList(out.text(hash).text(whyNotSent), classes, ProgramCode::write);
-            AttributeCodec.write(out, attributes);
-        } else {
-            FormerFormats.Program former = FormerFormats.Program.of(this);
-            SegmentCodec.writeList(out.text(hash).text(former.hindrance()), former.classes(), ProgramCode::write);
-        }
+        SegmentCodec.writeList(out.text(hash).text(whyNotSent), classes, ProgramCode::write);
+        AttributeCodec.write(out, attributes);
     }
 
     private static void write(PackedWriter out, ClassVersion version) {

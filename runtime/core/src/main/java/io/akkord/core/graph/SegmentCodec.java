@@ -75,7 +75,7 @@ public final class SegmentCodec {
     }
 
     private static int versionOf(OperationSpec row) {
-        if (row.program().encodesAttributes()) {
+        if (row.namesProgram()) {
             return VERSION;
         }
         if (row.kind().chooses()
@@ -86,9 +86,7 @@ public final class SegmentCodec {
         if (row.kind() == OperationSpec.Kind.AWAIT) {
             return WITHOUT_MERGED;
         }
-        if (row.namesProgram()) {
-            return WITHOUT_PARTS;
-        }
+        
         return row.kind() == OperationSpec.Kind.GROW ? WITHOUT_PROGRAM_AND_TYPES : WITHOUT_EFFECTS;
     }
 

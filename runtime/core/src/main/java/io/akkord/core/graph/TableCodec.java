@@ -38,8 +38,7 @@ public final class TableCodec {
 
     public static void write(PackedWriter out, OperationSpec spec) {
         out.unsigned(spec.kind().ordinal()
-                        | (spec.namesProgram() ? WITH_PROGRAM : 0)
-                        | (spec.program().encodesAttributes() ? WITH_ATTRIBUTES : 0))
+                        | (spec.namesProgram() ? WITH_PROGRAM | WITH_ATTRIBUTES : 0))
                 .text(spec.className())
                 .text(spec.methodName())
                 .text(spec.signature())
@@ -69,17 +68,9 @@ public final class TableCodec {
                 in.fixedLong(),
                 readFlag(in),
                 in.ints(),
-                kind == number ? ProgramCode.NONE : readProgram(in, (number & WITH_ATTRIBUTES) != 0));
+                kind == number ? ProgramCode.NONE : ProgramCode.read(in, (number & WITH_ATTRIBUTES) != 0));
     }
 
-    private static ProgramCode readProgram(PackedReader in, boolean hasAttributes) {
-        ProgramCode program = ProgramCode.read(in, hasAttributes);
-        if (hasAttributes && !program.encodesAttributes()) {
-            throw new IllegalArgumentException("a program has attributes, but its reader's version "
-                    + program.readableVersion() + " cannot store them");
-        }
-        return program;
-    }
 
     public static void write(PackedWriter out, TaskOptions options) {
         RetryPolicy retry = options.retry();

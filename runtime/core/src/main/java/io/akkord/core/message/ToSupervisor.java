@@ -31,7 +31,7 @@ public sealed interface ToSupervisor
                 ToSupervisor.RetryWanted,
                 ToSupervisor.Exposed,
                 ToSupervisor.AwaitsStore,
-                ToSupervisor.Deviated,
+                
                 ToSupervisor.Candidates,
                 ToSupervisor.Backlog,
                 ToSupervisor.Yielded {
@@ -93,7 +93,7 @@ public sealed interface ToSupervisor
      */
     record OperationsChanged(int first, int count, int[] operations, long[] fingerprints) implements ToSupervisor {
 
-        /** A report about no rows says that sent code is back. Older supervisors ignore it. */
+        /** A report about no rows says that sent code is back.  */
         public static OperationsChanged foundCode() {
             return new OperationsChanged(0, 0, new int[0], new long[0]);
         }
@@ -144,7 +144,7 @@ public sealed interface ToSupervisor
      * @param instead what the replay does, for people, as in "calls Bank.charge"
      * @param shape a hash of the new call without its arguments; 0 if the replay ends
      */
-    record Diverged(CallId question, int attempt, List<CallId> skipped, String instead, long shape)
+    record Diverged(CallId question, int attempt, List<CallId> skipped, String instead, long shape, Deviation how)
             implements ToSupervisor {}
 
     /** A try has failed and the retry policy allows another. The attempt has ended; the supervisor begins the next one. */
@@ -156,8 +156,6 @@ public sealed interface ToSupervisor
     /** Why the worker is repeating an access to the checkpoint store. The reason is empty once the wait is over. */
     record AwaitsStore(String reason) implements ToSupervisor {}
 
-    /** Replaces {@link Diverged} from {@link io.akkord.api.internal.ClusterFeature#CALL_HEADERS} on. */
-    record Deviated(Diverged report, Deviation how) implements ToSupervisor {}
 
     /** The possible successors of a lambda that the last {@link OperationsChanged} has reported and that this worker lacks. */
     record Candidates(int operation, List<LambdaCandidate> lambdas) implements ToSupervisor {}

@@ -32,7 +32,7 @@ public sealed interface ToWorker
                 ToWorker.Recorded,
                 ToWorker.CloseGraph,
                 ToWorker.Answer,
-                ToWorker.UseVersion,
+                
                 ToWorker.EarlierTries,
                 ToWorker.Recall,
                 ToWorker.DefineExchange,
@@ -73,8 +73,9 @@ public sealed interface ToWorker
      * @param anew whether the receiver was never told of the graph: tasks follow at once, and what it has nevertheless is
      *     of another graph of that name, and is dropped
      * @param life as in {@link io.akkord.core.graph.GraphIncarnation}
+     * @param submittedMillis when the graph was submitted, which is the age of its tasks in the line of a limit
      */
-    record OpenGraph(int yourNumber, Ordering ordering, int weight, boolean anew, long life) implements ToWorker {}
+    record OpenGraph(int yourNumber, Ordering ordering, int weight, boolean anew, long life, long submittedMillis) implements ToWorker {}
 
     /** Rows of the operation table. */
     record DefineOperations(int first, List<OperationSpec> operations) implements ToWorker {}
@@ -162,12 +163,6 @@ public sealed interface ToWorker
         }
     }
 
-    /**
-     * The tasks that follow are run by the rules of this {@link io.akkord.core.graph.ClusterVersion}.
-     *
-     * @param submittedMillis when the graph was submitted, which is the age of its tasks in the line of a limit
-     */
-    record UseVersion(int version, long submittedMillis) implements ToWorker {}
 
     /**
      * What earlier tries of a task have left in the journal. It precedes the task's dispatch, unless there is nothing.

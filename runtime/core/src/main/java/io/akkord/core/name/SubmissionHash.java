@@ -86,7 +86,7 @@ public record SubmissionHash(long byNames, long byInstructions) {
         }
     }
 
-    /** Whether a value has layouts depends on the cluster's version. */
+    /** Whether a value has layouts depends on the version of its graph. */
     private static byte[] withoutLayouts(byte[] literals) {
         return LiteralBlock.encode(LiteralBlock.decode(literals).stream()
                 .map(entry -> new LiteralBlock.Entry(entry.step(), entry.position(), LayoutHeader.strip(entry.value())))

@@ -40,8 +40,8 @@ public sealed interface CatalogueCommand {
     record AdmitGraph(String graph, String owner, Quota quota, Recipient<CatalogueReply> replyTo)
             implements CatalogueCommand {}
 
-    /** From the supervisor of such a graph, each second and when its slots change. Answers, when it is news: {@link CatalogueReply.Granted}. */
-    record ReportUsage(Usage usage, Recipient<CatalogueReply> replyTo) implements CatalogueCommand {}
+    /** From the supervisor of such a graph, each second. */
+    record ReportUsage(Usage usage) implements CatalogueCommand {}
 
     /** From a supervisor that uses or needs slots, each second and after changes. Answers, if any: {@link CatalogueReply.Allocated}. */
     record ClaimSlots(SlotClaim claim, Recipient<CatalogueReply> replyTo) implements CatalogueCommand {}

@@ -1,7 +1,6 @@
 package io.akkord.core.protocol;
 
 import io.akkord.core.allocation.Allocation;
-import io.akkord.core.quota.Share;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +16,6 @@ public sealed interface CatalogueReply {
     /** @param refusal empty if the quota has room for the graph, which counts from now on */
     record Admission(Optional<String> refusal) implements CatalogueReply {}
 
-    record Granted(Share share) implements CatalogueReply {}
 
     record Allocated(Allocation allocation) implements CatalogueReply {}
 

@@ -95,11 +95,9 @@ public sealed interface GraphCommand {
     /** From a client: end the graph. Answer when the journal holds it. */
     record CancelGraph(String reason, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
-    /** From a client: the workers' code is accepted where it has changed. Answer as for {@link SubmitGraph}. */
-    record AcceptChanged(String by, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /**
-     * From a client, in a cluster of the newest version: as {@link AcceptChanged}, with the successors of lambdas.
+     * From a client: the workers' code is accepted where it has changed. Answer as for {@link SubmitGraph}.
      *
      * @param request the same in each repetition of the message, which therefore gets the first answer
      */
@@ -142,10 +140,10 @@ public sealed interface GraphCommand {
     /** From a client. Answer: {@link ClientReply.ResultInline}, or {@link ClientReply.Status} if nothing is exposed under the name. */
     record GetExposed(String name, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
-    /** From an operator, in a cluster of the newest version: pause the graph. Answer as for {@link SubmitGraph}. */
+    /** From an operator: pause the graph. Answer as for {@link SubmitGraph}. */
     record PauseGraph(String by, String reason, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
-    /** From an operator, in a cluster of the newest version: end the pause. Answer as for {@link SubmitGraph}. */
+    /** From an operator: end the pause. Answer as for {@link SubmitGraph}. */
     record UnpauseGraph(String by, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /**
@@ -164,7 +162,7 @@ public sealed interface GraphCommand {
             Recipient<ClientReply> replyTo)
             implements GraphCommand, OfClient {}
 
-    /** From an operator, in a cluster of the newest version: all retries are due at once. Answer as for {@link SubmitGraph}. */
+    /** From an operator: all retries are due at once. Answer as for {@link SubmitGraph}. */
     record RetryNow(String by, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /**
@@ -174,10 +172,10 @@ public sealed interface GraphCommand {
      */
     record DeclareLost(long request, String by, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
-    /** From an operator, in a cluster of the newest version: what waits or is being retried. Answer: {@link ClientReply.Pending}. */
+    /** From an operator: what waits or is being retried. Answer: {@link ClientReply.Pending}. */
     record GetPending(Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
-    /** From an operator, in a cluster of the newest version: the tasks with these numbers and names. Answer: {@link ClientReply.TaskKeys}. */
+    /** From an operator: the tasks with these numbers and names. Answer: {@link ClientReply.TaskKeys}. */
     record NameTasks(int[] tasks, List<String> names, Recipient<ClientReply> replyTo)
             implements GraphCommand, OfClient {}
 
@@ -190,10 +188,10 @@ public sealed interface GraphCommand {
     /** From an operator, once it knows that all understand it. Answer: {@link ClientReply.Described}. */
     record DescribeGraph(Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
-    /** In a cluster of the newest version. Answer: {@link ClientReply.Listed}. */
+    /**  Answer: {@link ClientReply.Listed}. */
     record GetListing(Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
-    /** From a client, in a cluster of the newest version. Answer: {@link ClientReply.Program}. */
+    /** From a client. Answer: {@link ClientReply.Program}. */
     record GetProgram(Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client: the names of the outputs from an index on, as many as fit. Answer: {@link ClientReply.Outputs}. */
@@ -261,16 +259,13 @@ public sealed interface GraphCommand {
         }
     }
 
-    /** From a client: the times of a schedule, and the encoded segment of its runs. Answer as for {@link SubmitGraph}. */
-    record SetSchedule(String cron, String zone, byte[] run, Recipient<ClientReply> replyTo)
-            implements GraphCommand, OfClient {}
 
     /**
-     * From a client: as {@link SetSchedule}, for a schedule whose policies are not the default ones.
+     * From a client: the times and policies of a schedule, and the encoded segment of its runs. Answer as for {@link SubmitGraph}.
      *
      * @param catchUpMillis the catch-up window, or 0 for none
      */
-    record SetScheduleWithPolicies(
+    record SetSchedule(
             String cron,
             String zone,
             Schedule.Overlap overlap,

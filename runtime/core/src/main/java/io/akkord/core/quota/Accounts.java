@@ -1,5 +1,6 @@
 package io.akkord.core.quota;
 
+import java.util.function.ToIntFunction;
 import io.akkord.core.access.Quota;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the graphs of each owner take. A graph counts from its admission on. It lapses when nothing is heard of it, unless the catalogue
- * keeps it: then only its slots go to others. Methods that give a map give the shares of slots that supervisors are to be told, by graph.
+ * keeps it.
  */
 public final class Accounts {
 
@@ -19,7 +20,7 @@ public final class Accounts {
     static final long LAPSE_MILLIS = 30_000;
 
     private static final class Account {
-        final SlotShares shares = new SlotShares();
+        
         int open;
         long bytes;
     }
@@ -62,37 +63,35 @@ public final class Accounts {
     }
 
     /** A graph that has ended does not begin to count because somebody looks at it. */
-    public Map<String, Share> report(Usage usage, long nowMillis) {
+    public void report(Usage usage, long nowMillis) {
         Charge before = byGraph.get(usage.graph());
-        if (before == null && usage.ended()) {
-            return Map.of();
+        if (before == null && usage.ended()) { return;
         }
         Account account = account(usage.owner());
         put(usage.graph(), new Charge(account, usage.storedBytes(), !usage.ended(), before != null && before.kept()));
         heard(usage.graph(), nowMillis);
-        return usage.ended() || usage.slots().quota() == 0
-                ? account.shares.remove(usage.graph())
-                : account.shares.report(usage.graph(), usage.slots());
+        
     }
 
     /** The graph has ended, whether or not its supervisor has reported that. */
-    public Map<String, Share> close(String graph) {
+    public void close(String graph) {
         Charge charge = byGraph.get(graph);
-        return charge == null
-                ? Map.of()
-                : release(graph, new Charge(charge.account(), charge.bytes(), false, charge.kept()));
+        if (charge != null) {
+put(graph, new Charge(charge.account(), charge.bytes(), false, charge.kept()));
+}
     }
 
-    public Map<String, Use> useByOwner() {
+    /** @param slots gives the slots that an owner uses */
+public Map<String, Use> useByOwner(ToIntFunction<String> slots) {
         Map<String, Use> all = new TreeMap<>();
         byOwner.forEach(
-                (owner, account) -> all.put(owner, new Use(account.shares.occupied(), account.open, account.bytes)));
+                (owner, account) -> all.put(owner, new Use(slots.applyAsInt(owner), account.open, account.bytes)));
         return all;
     }
 
     /** The graph is deleted. */
-    public Map<String, Share> forget(String graph) {
-        return release(graph, null);
+    public void forget(String graph) {
+        put(graph, null);
     }
 
     /** The graphs of which nothing was heard for too long; each is then to {@link #lapse}. */
@@ -103,16 +102,12 @@ public final class Accounts {
                 .toList();
     }
 
-    public Map<String, Share> lapse(String graph) {
+    public void lapse(String graph) {
         heardMillis.remove(graph);
         Charge charge = byGraph.get(graph);
-        return release(graph, charge != null && charge.kept() ? charge : null);
+        put(graph, charge != null && charge.kept() ? charge : null);
     }
 
-    private Map<String, Share> release(String graph, @Nullable Charge next) {
-        Charge before = put(graph, next);
-        return before == null ? Map.of() : before.account().shares.remove(graph);
-    }
 
     private void heard(String graph, long nowMillis) {
         heardMillis.remove(graph);
@@ -123,12 +118,10 @@ public final class Accounts {
         return byOwner.computeIfAbsent(owner, first -> new Account());
     }
 
-    /** Gives the charge before. */
-    private @Nullable Charge put(String graph, @Nullable Charge charge) {
+    private void put(String graph, @Nullable Charge charge) {
         Charge before = charge == null ? byGraph.remove(graph) : byGraph.put(graph, charge);
         add(before, -1);
         add(charge, 1);
-        return before;
     }
 
     private static void add(@Nullable Charge charge, int sign) {

@@ -2,7 +2,6 @@ package io.akkord.core.supervisor;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.core.graph.CallId;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToSupervisor;
@@ -37,7 +36,7 @@ public final class DryRun {
         this.state = state;
         this.wallMillis = wallMillis;
         this.scheduler = new GraphScheduler(state, SchedulerSettings.USUAL);
-        scheduler.raiseVersion(ClusterVersion.NEWEST);
+        
         scheduler.pauseDispatch(NAME);
         scheduler.start(NAME, wallMillis, 0);
         scheduler.knownDead(Set.copyOf(scheduler.missingWorkers()));
@@ -57,7 +56,7 @@ public final class DryRun {
         byte[] segment = state().schedule().run();
         GraphState run = new GraphState();
         GraphScheduler submitter = new GraphScheduler(run, SchedulerSettings.USUAL);
-        submitter.raiseVersion(ClusterVersion.NEWEST);
+        
         submitter.start(NAME, wallMillis, 0);
         submitter.part(0, 0, segment);
         submitter.submit(1, SegmentCodec.digest(segment), GraphOptions.DEFAULT, false, wallMillis, wallMillis);

@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.core.packed.Sha256;
 import io.akkord.core.supervisor.decision.JournalTimeline;
@@ -17,7 +16,6 @@ final class Epochs {
 
     private final GraphView state;
     private final Recorder recorder;
-    private final Submission submission;
     private String node = "";
     private long startedMillis;
     private long lastSeen;
@@ -25,10 +23,10 @@ final class Epochs {
     private boolean hasBegun;
     private JournalTimeline journal = JournalTimeline.FIRST;
 
-    Epochs(GraphView state, Recorder recorder, Submission submission) {
+    Epochs(GraphView state, Recorder recorder) {
         this.state = state;
         this.recorder = recorder;
-        this.submission = submission;
+        
     }
 
     void started(String onNode, long wallMillis) {
@@ -53,14 +51,7 @@ final class Epochs {
         }
         recorder.record(new GraphEvent.EpochStarted(Math.max(state.epoch(), lastSeen) + 1, node, startedMillis));
         hasBegun = true;
-        if (!recorder.supports(ClusterFeature.LOST_COMMITS)) {
-            lost.ifPresent(events -> {
-                recorder.record(events);
-                submission.endIfRenumbered(startedMillis);
-            });
-            lost = Optional.empty();
-            return;
-        }
+        
         lost.filter(events -> !state.isEnded()).ifPresent(recorder::record);
         if (state.isSubmitted() && (knowsLoss() || (hasChanged() && !state.isEnded()))) {
             boolean keepsWork = journal.isIntact() && !knowsLoss();
@@ -74,13 +65,13 @@ final class Epochs {
 
     /** Whether there is a loss to record, even in a graph that rests. */
     boolean knowsLoss() {
-        return (lost.isPresent() || state.hasLostEvents()) && recorder.supports(ClusterFeature.LOST_COMMITS);
+        return lost.isPresent() || state.hasLostEvents();
     }
 
     private boolean hasChanged() {
         return journal.id() != 0
                 && journal.id() != state.timeline().id()
-                && recorder.supports(ClusterFeature.LOST_COMMITS);
+                ;
     }
 
     /** The same submission may have been lost before. Its own tasks are the same ones, but those that it added need not be. */
@@ -99,11 +90,8 @@ final class Epochs {
 
     /** Begins another branch, so that a late result of the former code cannot pass for one that the new code has recorded. */
     void codeReplaced() {
-        if (recorder.supports(ClusterFeature.LOST_COMMITS)) {
-            Timeline before = state.timeline();
-            recorder.record(new GraphEvent.TimelineEntered(
-                    before.id(), newMark(), Timeline.NO_MARK, 0, before.hasLostWork(), before.loss()));
-        }
+        Timeline before = state.timeline();
+recorder.record(new GraphEvent.TimelineEntered(before.id(), newMark(), Timeline.NO_MARK, 0, before.hasLostWork(), before.loss()));
     }
 
     /** The time makes the mark unique even if a loss has not changed the journal's timeline. */

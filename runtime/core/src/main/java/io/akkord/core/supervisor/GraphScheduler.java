@@ -3,7 +3,6 @@ package io.akkord.core.supervisor;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.graph.growth.CallTable;
@@ -11,7 +10,6 @@ import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToSupervisor;
-import io.akkord.core.quota.SlotShare;
 import io.akkord.core.supervisor.balance.Balancer;
 import io.akkord.core.supervisor.calls.BodyCalls;
 import io.akkord.core.supervisor.calls.Divergences;
@@ -171,7 +169,7 @@ public final class GraphScheduler {
                 waits.retries());
         this.deploys = settings.deploys();
         this.submission = new Submission(state, recorder, deploys.values());
-        this.epochs = new Epochs(state, recorder, submission);
+        this.epochs = new Epochs(state, recorder);
         this.interventions =
                 new Interventions(state, recorder, epochs, submission, cleanUps, futures, calls, changedCode, arrivals);
         this.missing = new MissingWorkers(state, arrivals, settings);
@@ -292,9 +290,6 @@ public final class GraphScheduler {
         return new Decision(events, recorder.take().instructions());
     }
 
-    public boolean supports(ClusterFeature feature) {
-        return recorder.supports(feature);
-    }
 
     /** Workers of earlier lives whose processes are known to be gone need not be waited for. */
     public void knownDead(Set<String> workerIds) {
@@ -392,10 +387,7 @@ public final class GraphScheduler {
     /** What is to stop or to go is told before anything is dispatched: the same task may go to the same worker again. */
     private void run(long nowNanos, long wallMillis) {
         inbox.take(nowNanos, wallMillis);
-        if (calls.wouldRenumber()) {
-            submission.endAsRenumbered(wallMillis);
-            return;
-        }
+        
         deaths.forEach(quarantine::died);
         if (presentChanged) {
             presentChanged = false;
@@ -464,10 +456,6 @@ public final class GraphScheduler {
         } while (hasChosen);
     }
 
-    /** From now on the facts and messages of this {@link io.akkord.core.graph.ClusterVersion} may be used. */
-    public void raiseVersion(int version) {
-        recorder.raiseVersion(version);
-    }
 
     /** Cancels or resumes the whole graph, and changes its code. */
     public Interventions interventions() {
@@ -514,10 +502,6 @@ public final class GraphScheduler {
         return passivation;
     }
 
-    /** Holds the graph to a part of its owner's slots. */
-    public SlotShare share() {
-        return dispatcher.share();
-    }
 
     /** Takes the grants of the allocator. */
     public GrantedSlots slots() {

@@ -17,7 +17,6 @@ import io.akkord.core.supervisor.workers.TaskReports;
 import io.akkord.core.supervisor.workers.WorkerDrain;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Messages of workers that wait to be decided on, and who decides on which. */
 final class Inbox {
@@ -129,9 +128,7 @@ final class Inbox {
         } else if (message instanceof ToSupervisor.Limited limited) {
             calls.limited(session, limited, wallMillis);
         } else if (message instanceof ToSupervisor.Diverged diverged) {
-            calls.diverged(session, diverged, Optional.empty());
-        } else if (message instanceof ToSupervisor.Deviated deviated) {
-            calls.diverged(session, deviated.report(), Optional.of(deviated.how()));
+            calls.diverged(session, diverged);
         } else if (message instanceof ToSupervisor.Exposed exposed) {
             calls.exposed(session, exposed);
         } else if (message instanceof ToSupervisor.RetryWanted retry) {

@@ -3,7 +3,6 @@ package io.akkord.core.supervisor;
 import io.akkord.api.Attributes;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Sharing;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.supervisor.calls.BodyCalls;
 import io.akkord.core.supervisor.calls.WorkflowResets;
@@ -60,13 +59,10 @@ public final class Interventions {
      * Takes the code that the registered workers have for that of the graph, where it has changed; the refusal, if it
      * cannot be taken.
      *
+     * @param successors those that an operator has named for lambdas
      * @param by who accepts it
      */
-    public Optional<String> acceptChangedCode(String by, long wallMillis) {
-        return acceptChangedCode(Map.of(), by, wallMillis);
-    }
-
-    /** As above, with the successors that an operator has named for lambdas. */
+    
     public Optional<String> acceptChangedCode(Map<String, String> successors, String by, long wallMillis) {
         return state.isSubmitted() && !state.isEnded()
                 ? changedCode.accept(successors, by, wallMillis)
@@ -85,9 +81,7 @@ public final class Interventions {
         if (!state.isSubmitted() || state.isEnded()) {
             return Optional.of("the graph is not running");
         }
-        if (!recorder.supports(ClusterFeature.ALLOCATION)) {
-            return Optional.of(ClusterFeature.ALLOCATION.refusal("reassigning a graph"));
-        }
+        
         GraphEvent.SharingSet set =
                 GraphEvent.SharingSet.of(change.orElse(Sharing.of(state.options())), by, wallMillis);
         if (!set.applyTo(state.options()).equals(state.options())) {
@@ -116,9 +110,7 @@ public final class Interventions {
         if (state.outcome() != GraphStatus.State.FAILED) {
             return Optional.of("the graph has not failed, so there is nothing to retry");
         }
-        if (!recorder.supports(ClusterFeature.GRAPH_RETRY)) {
-            return Optional.of(ClusterFeature.GRAPH_RETRY.refusal());
-        }
+        
         return futures.retryGraph(() -> resume(by, wallMillis));
     }
 
@@ -129,9 +121,7 @@ public final class Interventions {
     }
 
     public WorkflowResets.Plan planReset(String step) {
-        return recorder.supports(ClusterFeature.WORKFLOW_RESET)
-                ? calls.resets().plan(step)
-                : new WorkflowResets.Refused(ClusterFeature.WORKFLOW_RESET.refusal());
+        return calls.resets().plan(step);
     }
 
     /** Resets a workflow, which resumes a graph that has failed as {@link #retry} does. Returns the refusal, if there is one. */
@@ -193,7 +183,7 @@ public final class Interventions {
         boolean mayCleanUp = request.cleansUp()
                 && state.isSubmitted()
                 && !state.isEnded()
-                && recorder.supports(ClusterFeature.CLEAN_UP);
+                ;
         if (mayCleanUp
                 && cleanUps.cancelGraph(request.reason(), request.wallMillis(), calls.divergences()::isStopped)) {
             submission.seal(state.submission().lastExtension() + 1);

@@ -3,18 +3,14 @@ package io.akkord.core.supervisor;
 import io.akkord.api.Attributes;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.ValueComparison;
-import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.supervisor.state.TaskTable;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Decides on what clients send: parts of a graph, its submission, extensions, seal and cancel. Everything is idempotent:
@@ -22,8 +18,6 @@ import java.util.stream.IntStream;
  */
 final class Submission {
 
-    private static final String LOST_END =
-            "the journal has lost its last events, possibly in a database failover to a lagging standby,";
 
     private final GraphView state;
     private final Recorder recorder;
@@ -83,19 +77,14 @@ final class Submission {
         if (state.isEnded()) {
             return refusal("the graph was cancelled before it was complete; submit under another name");
         }
-        Optional<GraphEvent.SharingSet> sharing = GraphEvent.SharingSet.after(options, wallMillis);
-        if (sharing.isPresent() && !recorder.supports(ClusterFeature.ALLOCATION)) {
-            return new SubmissionReply.Refused(ClusterFeature.ALLOCATION.refusal("a pool or a priority"));
-        }
+        
+        
         SubmissionReply reply =
                 close(0, parts, digest, new GraphEvent.GraphSubmitted(parts, digest, options, open, wallMillis, life));
         if (state.isSubmitted()) {
-            sharing.ifPresent(recorder::record);
+            GraphEvent.SharingSet.after(options, wallMillis).ifPresent(recorder::record);
         }
-        if (state.hasLostEvents() && life == 0 && !recorder.supports(ClusterFeature.LOST_COMMITS)) {
-            // It was lost as a whole, and has the tokens that it had.
-            endIfRenumbered(wallMillis);
-        }
+        
         return reply;
     }
 
@@ -108,11 +97,7 @@ final class Submission {
             return refusal("the graph is " + (state.isSubmitted() ? "sealed" : "unknown")
                     + " and accepts no further tasks; open a new graph");
         }
-        if (state.hasLostEvents()) {
-            return new SubmissionReply.Refused(
-                    LOST_END + " and the effects of the lost tasks could be mistaken for those of new tasks: the"
-                            + " graph finishes its existing tasks and accepts no further tasks; open a new graph");
-        }
+        
         if (isEarly(sequence)) {
             return new SubmissionReply.Refused(
                     "extension " + sequence + " came before extension "
@@ -175,30 +160,5 @@ final class Submission {
         }
     }
 
-    /**
-     * The journal has lost its end. Tasks that others return are numbered as these return, and in another order now, perhaps.
-     * What was done meanwhile, by workers, in the checkpoint store and outside, would pass for that of other tasks.
-     */
-    void endIfRenumbered(long wallMillis) {
-        LateTasks late = state.lateTasks();
-        if (IntStream.range(0, state.tasks().count()).anyMatch(this::mayGrow)
-                || Arrays.stream(late.all())
-                        .anyMatch(vertex -> late.choice(vertex).isPresent())) {
-            endAsRenumbered(wallMillis);
-        }
-    }
 
-    void endAsRenumbered(long wallMillis) {
-        cancel(
-                LOST_END + " while the graph could still grow: the effects of the lost tasks could be"
-                        + " mistaken for those of other tasks. Check the effects of the graph, and submit it"
-                        + " again under another name",
-                wallMillis);
-    }
-
-    private boolean mayGrow(int task) {
-        return state.grows(task)
-                && !state.tasks().isRecorded(task)
-                && !state.tasks().has(task, TaskTable.FAILED | TaskTable.BARRED);
-    }
 }

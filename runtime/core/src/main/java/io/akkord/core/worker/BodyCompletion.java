@@ -1,7 +1,6 @@
 package io.akkord.core.worker;
 
 import io.akkord.api.RetryPolicy;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.worker.dataflow.InputFlow;
@@ -91,12 +90,7 @@ final class BodyCompletion {
 
     /** The only worker may retry by itself, since nobody can tell whether a pure task without calls was tried once more, or after a shorter pause. */
     private static boolean mustRecordRetry(TaskRow row) {
-        return ClusterFeature.RECORDED_RETRIES.isIn(row.version)
-                && (row.isImpure()
-                        || row.hasCalled
-                        || row.graph.reportsRetries
-                        || row.retryTime.compareTo(row.failures() > row.tries ? BETWEEN_RECORDS : UNTIL_FIRST_RECORD)
-                                >= 0);
+        return row.isImpure() || row.hasCalled || row.graph.reportsRetries || row.retryTime.compareTo(row.failures() > row.tries ? BETWEEN_RECORDS : UNTIL_FIRST_RECORD) >= 0;
     }
 
     /**

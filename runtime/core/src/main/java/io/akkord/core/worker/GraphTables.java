@@ -1,6 +1,5 @@
 package io.akkord.core.worker;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.dataflow.InputSources;
@@ -33,11 +32,7 @@ final class GraphTables {
         } else if (message instanceof ToWorker.DefineWorkers define) {
             port.knowPeers(define.workers());
             sources.defineWorkers(graph, define.workers());
-        } else if (message instanceof ToWorker.UseVersion use) {
-            graph.version = use.version();
-            graph.submittedMillis = use.submittedMillis();
-            port.useVersion(graph.id, use.version());
-            listCandidates(graph);
+        
         } else if (message instanceof ToWorker.ReportRetries) {
             graph.reportsRetries = true;
         } else if (message instanceof ToWorker.EarlierTries earlier) {
@@ -62,15 +57,8 @@ final class GraphTables {
             port.toSupervisor(graph.id, report);
             givingBack.giveBackChanged(graph);
         });
-        listCandidates(graph);
-    }
-
-    /** The supervisor names its version after the first operations, and an older one cannot read these lists. */
-    private void listCandidates(WorkerGraph graph) {
-        if (ClusterFeature.LAMBDA_SUCCESSORS.isIn(graph.version)) {
-            for (int row : graph.code.takeLostLambdas()) {
-                port.toSupervisor(graph.id, new ToSupervisor.Candidates(row, port.candidates(graph.id, row)));
-            }
-        }
-    }
+        for (int row : graph.code.takeLostLambdas()) {
+port.toSupervisor(graph.id, new ToSupervisor.Candidates(row, port.candidates(graph.id, row)));
+}
+}
 }

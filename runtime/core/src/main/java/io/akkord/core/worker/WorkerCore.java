@@ -1,6 +1,5 @@
 package io.akkord.core.worker;
 
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.TokenMarks;
 import io.akkord.core.load.LoadByCoordinator;
 import io.akkord.core.message.Failure;
@@ -142,7 +141,7 @@ public final class WorkerCore {
             close(graph);
         } else {
             tables.received(graph, message);
-            survey.useVersion(graph.version);
+            
         }
     }
 
@@ -174,7 +173,7 @@ public final class WorkerCore {
         graphs.put(graph.id, graph);
         graph.number = open.yourNumber();
         graph.life = open.life();
-        graph.version = ClusterVersion.OLDEST;
+        graph.submittedMillis = open.submittedMillis();
         graph.isHandedBack = false;
         graph.earlierTries.clear();
         graph.exchanges.clear();

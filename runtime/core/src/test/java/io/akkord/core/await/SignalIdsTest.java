@@ -19,7 +19,7 @@ class SignalIdsTest {
             }
         }
         PackedWriter out = new PackedWriter();
-        ids.writeTo(out, true);
+        ids.writeTo(out);
         SignalIds restored = new SignalIds();
         restored.readFrom(new PackedReader(out.toBytes()), true);
         SignalIds next = new SignalIds();

@@ -31,48 +31,47 @@ class WaitTableTest {
         return table;
     }
 
-    private static byte[] bytes(WaitTable table, WaitTable.Format format) {
+    private static byte[] bytes(WaitTable table) {
         PackedWriter out = new PackedWriter();
-        table.writeTo(out, format);
+        table.writeTo(out);
         return out.toBytes();
     }
 
-    private WaitTable restored(WaitTable table, WaitTable.Format format) {
+    private WaitTable restored(WaitTable table) {
         WaitTable copy = new WaitTable(graph);
-        copy.readFrom(new PackedReader(bytes(table, format)), format);
+        copy.readFrom(new PackedReader(bytes(table)), NEWEST);
         return copy;
     }
 
     @Test
     void signalsThatAreHeldKeepTheirOrderInASnapshot() {
         WaitTable table = received("b", "a");
-        table.takeSignal(0, NEWEST);
-        table.takeSignal(1, NEWEST);
+        table.takeSignal(0);
+        table.takeSignal(1);
 
-        WaitTable copy = restored(table, NEWEST);
+        WaitTable copy = restored(table);
 
         assertThat(copy.arrivalOf(1)).isLessThan(copy.arrivalOf(0));
     }
 
     @Test
     void aSignalReturnsToTheSamePlaceWithAndWithoutASnapshot() {
-        for (WaitTable.Format format : WaitTable.Format.values()) {
+        
             WaitTable table = received("b", "a", "b", "a");
-            table.takeSignal(0, format);
-            WaitTable copy = restored(table, format);
+            table.takeSignal(0);
+            WaitTable copy = restored(table);
 
-            table.returnSignal(0, format);
-            copy.returnSignal(0, format);
+            table.returnSignal(0);
+            copy.returnSignal(0);
 
-            assertThat(bytes(copy, format)).as(format.name()).isEqualTo(bytes(table, format));
-        }
+            assertThat(bytes(copy)).isEqualTo(bytes(table));
     }
 
     @Test
     void aStoredValueOfATaskThatTheGraphLacksIsRefused() {
         WaitTable table = received("a");
-        table.takeSignal(0, NEWEST);
-        PackedReader stored = new PackedReader(bytes(table, NEWEST));
+        table.takeSignal(0);
+        PackedReader stored = new PackedReader(bytes(table));
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new WaitTable(new CompiledGraph()).readFrom(stored, NEWEST))

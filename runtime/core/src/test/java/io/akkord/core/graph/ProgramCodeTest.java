@@ -1,5 +1,6 @@
 package io.akkord.core.graph;
 
+import io.akkord.core.packed.PackedReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.Attributes;
@@ -35,10 +36,14 @@ class ProgramCodeTest {
 
     @Test
     void aRowWithItsProgramHasTheseBytesInAJournal() {
+        String program = "00".repeat(15) + "02616200010141ffffffffffffffff";
         PackedWriter out = new PackedWriter();
         TableCodec.write(out, OperationSpec.GATHERING.withProgram(PROGRAM));
-        assertThat(HexFormat.of().formatHex(out.toBytes()))
-                .isEqualTo("42" + "00".repeat(15) + "02616200010141ffffffffffffffff");
+
+        assertThat(HexFormat.of().formatHex(out.toBytes())).isEqualTo("c201" + program + "00");
+        assertThat(TableCodec.readOperation(new PackedReader(HexFormat.of().parseHex("42" + program))).program())
+                .as("as release 0.2 has stored it")
+                .isEqualTo(PROGRAM);
     }
 
     @Test
@@ -56,7 +61,7 @@ class ProgramCodeTest {
     }
 
     @Test
-    void belowVersionFourTheAttributesStandInTheTextThatOlderReleasesParse() {
+    void theAttributesAreRecoveredFromTheTextThatAnEarlierReleaseHasStored() {
         ProgramCode program = new ProgramCode("", "too large", List.of())
                 .from(new Provenance("ada", "my.Main"))
                 .forQuery(new QueryLabel("q1", "plan", "select 1"))
@@ -67,8 +72,7 @@ class ProgramCodeTest {
                 "Query q1 plan c2VsZWN0IDE=\ntoo large\nTrace context: 00-ab\nSubmitted by ada with my.Main",
                 List.of(new ProgramCode.ClassVersion("", 3)));
 
-        assertThat(FormerFormats.Program.of(program)).isEqualTo(former);
-        assertThat(FormerFormats.Program.of(program.reading(4))).isEqualTo(former);
+        
         assertThat(former.current()).isEqualTo(program);
         assertThat(stored(program)).isEqualTo(program);
     }

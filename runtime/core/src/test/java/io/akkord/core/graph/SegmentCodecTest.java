@@ -107,13 +107,4 @@ class SegmentCodecTest {
                                 .asImpure());
     }
 
-    @Test
-    void attributesThatWouldBeLostWhenTheSegmentIsWrittenAgainAreRefused() {
-        byte[] encoded = SegmentCodec.encode(compile(Task.call(Sums.SEVEN)).withProgram(ProgramCode.NONE.reading(4)));
-        encoded[new String(encoded, java.nio.charset.StandardCharsets.ISO_8859_1).indexOf("reader-version")] = 'x';
-
-        assertThatThrownBy(() -> SegmentCodec.decode(encoded))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("cannot store them");
-    }
 }

@@ -3,7 +3,6 @@ package io.akkord.core.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.core.access.Quota;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AccountsTest {
@@ -13,12 +12,9 @@ class AccountsTest {
 
     private final Accounts accounts = new Accounts();
 
-    private static Usage running(String graph) {
-        return new Usage(graph, "ada", 0, false, new Usage.Slots(4, Share.NONE, 0, true));
-    }
 
     private static Usage ended(String graph, long bytes) {
-        return new Usage(graph, "ada", bytes, true, new Usage.Slots(0, Share.NONE, 0, false));
+        return new Usage(graph, "ada", bytes, true);
     }
 
     @Test
@@ -60,12 +56,4 @@ class AccountsTest {
         assertThat(accounts.admit("c", "ada", quota, 0)).isEmpty();
     }
 
-    @Test
-    void theSlotsOfASilentSupervisorGoToOthers() {
-        assertThat(accounts.report(running("a"), 0)).isEqualTo(Map.of("a", new Share(1, 4)));
-        assertThat(accounts.report(running("b"), LATE)).isEqualTo(Map.of("a", new Share(2, 2)));
-
-        assertThat(accounts.silent(LATE)).containsExactly("a");
-        assertThat(accounts.lapse("a")).isEqualTo(Map.of("b", new Share(1, 4)));
-    }
 }

@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor;
 
+import io.akkord.core.message.Deviation;
 import static io.akkord.core.message.Completions.INLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,7 +54,7 @@ class ChoiceDecisionsTest {
         bench.scheduler.received(
                 bench.number("a"),
                 new ToSupervisor.Diverged(
-                        CallId.numbered(0, attempt, 1), attempt, List.of(called.call()), "makes a new call", 1));
+                        CallId.numbered(0, attempt, 1), attempt, List.of(called.call()), "makes a new call", 1, Deviation.ACTS));
         bench.decide();
     }
 

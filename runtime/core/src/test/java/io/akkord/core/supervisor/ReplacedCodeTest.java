@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.TaskOptions;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.message.ToWorker;
@@ -41,7 +40,7 @@ class ReplacedCodeTest {
         bench.register("a", 1);
 
         assertThat(bench.dispatched("a")).isEmpty();
-        assertThat(bench.sent("a", ToWorker.OpenGraph.class)).singleElement().matches(ToWorker.OpenGraph::anew);
+        assertThat(bench.sent("a", ToWorker.OpenBranch.class)).singleElement().matches(branch -> branch.open().anew());
     }
 
     @Test
@@ -57,7 +56,6 @@ class ReplacedCodeTest {
 
     @Test
     void theNewCodeRunsInAnotherBranchWithTheSameTokens() {
-        bench.scheduler.raiseVersion(ClusterVersion.NEWEST);
         replaceTheCodeWhileATaskRuns();
         bench.join("b");
 

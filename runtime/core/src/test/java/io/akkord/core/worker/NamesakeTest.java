@@ -19,7 +19,7 @@ class NamesakeTest {
     private final OneWorker one = new OneWorker(1);
 
     private void openAnew() {
-        one.received(new ToWorker.OpenGraph(3, Ordering.FIFO, 1, true, 0));
+        one.received(new ToWorker.OpenGraph(3, Ordering.FIFO, 1, true, 0, 0));
         one.received(new ToWorker.DefineOptions(0, List.of(TaskOptions.DEFAULT)));
     }
 
@@ -79,7 +79,7 @@ class NamesakeTest {
     void aLinkThatIsMadeAgainIsAnsweredWithTheInventoryAsEver() {
         openAnew();
         one.dispatch(0);
-        one.received(new ToWorker.OpenGraph(3, Ordering.FIFO, 1, false, 0));
+        one.received(new ToWorker.OpenGraph(3, Ordering.FIFO, 1, false, 0, 0));
         assertThat(one.said(ToSupervisor.Inventory.class))
                 .singleElement()
                 .satisfies(inventory -> assertThat(inventory.active()).containsExactly(0));
@@ -92,7 +92,7 @@ class NamesakeTest {
         one.dispatch(0, 1);
         one.finish(0);
         one.said.clear();
-        one.received(new ToWorker.OpenGraph(number, Ordering.FIFO, 1, false, life));
+        one.received(new ToWorker.OpenGraph(number, Ordering.FIFO, 1, false, life, 0));
 
         assertThat(completed()).isEmpty();
         assertThat(one.said(ToSupervisor.Inventory.class))

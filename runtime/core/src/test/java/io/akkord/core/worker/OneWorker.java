@@ -63,7 +63,9 @@ final class OneWorker {
         core = new WorkerCore(settings, port());
     }
 
-    private WorkerPort port() {
+    long submittedMillis;
+
+private WorkerPort port() {
         return (WorkerPort) Proxy.newProxyInstance(
                 WorkerPort.class.getClassLoader(), new Class<?>[] {WorkerPort.class}, (proxy, method, arguments) -> {
                     switch (method.getName()) {
@@ -100,7 +102,7 @@ final class OneWorker {
 
     /** A new link to the supervisor of the graph. */
     void link() {
-        core.received(GRAPH, new ToWorker.OpenGraph(0, Ordering.FIFO, 1, false, 0));
+        core.received(GRAPH, new ToWorker.OpenGraph(0, Ordering.FIFO, 1, false, 0, submittedMillis));
     }
 
     /** The first link, with rows of options that dispatches name by number. */

@@ -18,7 +18,7 @@ class OutdatedPeerTest {
     private final OneWorker reader = new OneWorker(1);
 
     private static void open(OneWorker worker, int number, long life) {
-        worker.received(new ToWorker.OpenGraph(number, Ordering.FIFO, 1, true, life));
+        worker.received(new ToWorker.OpenGraph(number, Ordering.FIFO, 1, true, life, 0));
         worker.received(new ToWorker.DefineOptions(0, List.of(TaskOptions.DEFAULT)));
     }
 

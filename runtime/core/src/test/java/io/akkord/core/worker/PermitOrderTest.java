@@ -3,9 +3,7 @@ package io.akkord.core.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.TaskOptions;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.coordination.Precedence;
-import io.akkord.core.message.ToWorker;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,8 +18,9 @@ class PermitOrderTest {
     @BeforeEach
     void open() {
         TaskOptions limited = TaskOptions.DEFAULT.withLimit("mail", 1);
-        worker.open(TaskOptions.DEFAULT, limited, limited.withPriority(9));
-        worker.received(new ToWorker.UseVersion(ClusterFeature.PERMIT_PRECEDENCE.version(), SUBMITTED));
+        worker.submittedMillis = SUBMITTED;
+worker.open(TaskOptions.DEFAULT, limited, limited.withPriority(9));
+        
     }
 
     @Test

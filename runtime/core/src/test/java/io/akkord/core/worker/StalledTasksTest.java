@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.internal.Affinity;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.load.Footprint;
 import io.akkord.core.load.Load;
 import io.akkord.core.load.LoadByCoordinator;
@@ -23,7 +22,7 @@ class StalledTasksTest {
 
     private void open(TaskOptions... options) {
         worker.open(options);
-        worker.received(new ToWorker.UseVersion(ClusterFeature.LOAD_REPORTS.version(), 0));
+        
     }
 
     private LoadByCoordinator surveyAfter(long millis) {
@@ -141,12 +140,4 @@ class StalledTasksTest {
         assertThat(reports().get(0).polling()).isEqualTo(Load.NONE);
     }
 
-    @Test
-    void aClusterOfAnOlderVersionGetsNoReports() {
-        worker.open(TaskOptions.DEFAULT);
-        worker.dispatch(0, 1);
-
-        assertThat(surveyAfter(1000)).isEqualTo(LoadByCoordinator.NONE);
-        assertThat(reports()).isEmpty();
-    }
 }

@@ -20,7 +20,6 @@ import io.akkord.api.Step;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.ApplicationTransaction;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.api.internal.TaskSearch;
 import io.akkord.api.internal.WorkflowSession;
@@ -189,8 +188,7 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
 
     /** Whether the body is a workflow method whose calls a replay must find again. A step may be repeated as a whole. */
     boolean recordsAllCalls() {
-        return caller.naming().hasHeaders()
-                && !own.isEffect()
+        return  !own.isEffect()
                 && caller.replay()
                         .filter(replay -> !replay.isBehindFormerRelease())
                         .isPresent();
@@ -310,9 +308,7 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     @Override
     public boolean patched(String change) {
         caller.requireRunning();
-        return caller.replay()
-                .orElseThrow(() -> new GraphRejectedException(ClusterFeature.CHECKED_REPLAY.refusal("a patch mark")))
-                .isPatched(change);
+        return caller.naming().replay().isPatched(change);
     }
 
     @Override
@@ -383,21 +379,11 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
         return outer();
     }
 
-    @Override
-    public boolean supports(ClusterFeature feature) {
-        return RuntimeSession.of(outer()).supports(feature);
-    }
 
-    @Override
-    public boolean graphSupports(ClusterFeature feature) {
-        return feature.isIn(own.clusterVersion());
-    }
 
     @Override
     public <T> T recorded(String kind, Supplier<T> fresh) {
-        return ClusterFeature.REPLAYABLE_COLLECTIONS.isIn(own.clusterVersion())
-                ? observations.draw(kind, fresh)
-                : fresh.get();
+        return observations.draw(kind, fresh);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.akkord.execution.call;
 
+import io.akkord.core.message.Deviation;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.LiteralBlock;
@@ -96,8 +97,8 @@ public final class CallHistory {
     }
 
     /** The same question has the same id when the body begins again. */
-    ToSupervisor.Diverged question(List<CallId> skipped, String instead, long shape) {
-        CallId id = questions.computeIfAbsent(new Question(skipped, instead, shape), isNew -> nextId());
-        return new ToSupervisor.Diverged(id, attempt, skipped, instead, shape);
+    ToSupervisor.Diverged question(List<CallId> skipped, String instead, long shape, Deviation how) {
+CallId id = questions.computeIfAbsent(new Question(skipped, instead, shape), isNew -> nextId());
+        return new ToSupervisor.Diverged(id, attempt, skipped, instead, shape, how);
     }
 }

@@ -59,7 +59,7 @@ record CallIdentity(ByteBuffer hash, long shape) {
 
     /**
      * Whether a call is a recorded one, except for members that the body's arguments have and the recorded call lacks. During a deploy,
-     * a new client's workflow may begin on an old worker, which drops what it does not know.
+     * a stored workflow may have begun on a worker of an earlier release, which dropped what it did not know.
      */
     static boolean differsByDropped(byte[] recorded, byte[] call, List<byte[]> arguments, GraphCode code) {
         List<byte[]> earlier = new ArrayList<>();

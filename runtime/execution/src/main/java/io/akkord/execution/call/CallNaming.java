@@ -3,12 +3,7 @@ package io.akkord.execution.call;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.core.graph.CallId;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphSegment;
-import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.growth.CallHeader;
@@ -22,17 +17,12 @@ import io.akkord.core.replay.CallText;
 import io.akkord.core.replay.Markers;
 import io.akkord.execution.code.GraphCode;
 import io.akkord.execution.operation.OperationEncoder;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Compiles the calls of one run of a body, and gives each the id of the recorded call that it repeats, or else a new one. */
 final class CallNaming {
@@ -44,11 +34,8 @@ final class CallNaming {
     private final GraphCode code;
     private final OwnGraph graph;
 
-    /** Null where the cluster's version is too old for a checked replay. */
-    private final @Nullable CallHistory history;
-
-    private final @Nullable Replay replay;
-    private final Map<CallId, Integer> asked = new HashMap<>();
+    private final CallHistory history;
+private final Replay replay;
     private final UsedTasks used = new UsedTasks();
     private boolean hasCalledEffects;
 
@@ -56,17 +43,14 @@ final class CallNaming {
         this.task = task;
         this.code = code;
         this.graph = graph;
-        this.history = graph.history(task).orElse(null);
-        this.replay = history == null ? null : new Replay(history, code, graph);
+        this.history = graph.history(task);
+this.replay = new Replay(history, code, graph);
     }
 
-    Optional<Replay> replay() {
-        return Optional.ofNullable(replay);
+    Replay replay() {
+return replay;
     }
 
-    boolean hasHeaders() {
-        return replay != null && ClusterFeature.CALL_HEADERS.isIn(graph.clusterVersion());
-    }
 
     boolean hasCalledEffects() {
         return hasCalledEffects;
@@ -75,15 +59,13 @@ final class CallNaming {
     Named name(Task<?> wanted, boolean isSubmission, Set<Role> roles) {
         GraphCompiler compiler = new GraphCompiler(encoder(), GraphOptions.DEFAULT);
         CallTasks tasks = CallTasks.of(compiler.extend(Map.of(isSubmission ? Growth.SUBMITTED : "", wanted)));
-        Growth.excess(tasks.encoded(), graph.clusterVersion()).ifPresent(excess -> {
+        Growth.excess(tasks.encoded()).ifPresent(excess -> {
             throw new GraphRejectedException(
                     "the tasks " + excess + "; compute fewer at a time, or pass large values on by flatMap");
         });
         hasCalledEffects |= tasks.hasEffects();
-        if (replay == null) {
-            return new Named(new Call(idByContent(tasks.segment()), tasks.encoded()), Map.of());
-        }
-        Map<Task<?>, Integer> indexes = hasHeaders() ? UsedTasks.in(wanted, compiler) : Map.of();
+        
+        Map<Task<?>, Integer> indexes = UsedTasks.in(wanted, compiler);
         UsedTasks.Use use = isSubmission ? UsedTasks.Use.SUBMITTED : UsedTasks.Use.COMPUTED;
         Call call = replay.match(tasks).orElseGet(() -> {
             used.warnIfRepeated(wanted, use, () -> "graph " + graph.id() + " computes " + CallText.of(tasks.segment()));
@@ -110,20 +92,17 @@ final class CallNaming {
 
     /** A call that no earlier try has made. The values that it may depend on are recorded before it. */
     Call add(CallTasks tasks, Set<Role> roles, List<Reuse> reuses, List<Place> subjects) {
-        Replay recording = Objects.requireNonNull(replay);
-        byte[] encoded = hasHeaders()
-                ? new CallHeader(roles, recording.draws().position(), reuses, subjects).before(tasks.encoded())
-                : tasks.encoded();
-        Call call = recording.add(tasks, encoded);
+        byte[] encoded = new CallHeader(roles, replay.draws().position(), reuses, subjects).before(tasks.encoded());
+Call call = replay.add(tasks, encoded);
         recordValues();
         return call;
     }
 
     void recordValues() {
-        CallHistory known = Objects.requireNonNull(history);
-        for (byte[] block : known.values().drain()) {
+        
+        for (byte[] block : history.values().drain()) {
             GraphSegment marker = Markers.values(compile(Growth.SUBMITTED, Task.literal(block)));
-            graph.submit(new Call(known.nextId(), SegmentCodec.encode(marker)));
+            graph.submit(new Call(history.nextId(), SegmentCodec.encode(marker)));
         }
     }
 
@@ -147,17 +126,7 @@ final class CallNaming {
     }
 
     OperationEncoder encoder() {
-        int version = replay == null ? ClusterVersion.OLDEST : graph.clusterVersion();
-        return new OperationEncoder(code.codec(), ProgramCode.NONE, () -> version);
+        return new OperationEncoder(code.codec());
     }
 
-    /** A call stays the same when changed code is accepted; but the name of a lambda may then be that of another one. */
-    private CallId idByContent(GraphSegment segment) {
-        List<OperationSpec> byName = segment.operationTable().stream()
-                .map(spec -> spec.lambda() ? spec : spec.withFingerprint(0))
-                .toList();
-        ByteBuffer hash = ByteBuffer.wrap(Sha256.of(SegmentCodec.encode(segment.withOperationTable(byName))));
-        CallId first = new CallId(task, hash.getLong(), hash.getLong(), 0);
-        return new CallId(task, first.high(), first.low(), asked.merge(first, 1, Integer::sum) - 1);
-    }
 }

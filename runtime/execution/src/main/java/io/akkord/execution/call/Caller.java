@@ -3,12 +3,10 @@ package io.akkord.execution.call;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphId;
-import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Task;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.WaitTimeoutException;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.core.await.ExposedValues;
 import io.akkord.core.graph.CallId;
@@ -104,10 +102,7 @@ final class Caller {
      */
     void awaits(Call submission, boolean cancels) {
         requireRunning();
-        Replay replay = naming.replay().filter(any -> naming.hasHeaders()).orElse(null);
-        if (replay == null) {
-            return;
-        }
+        Replay replay = naming.replay();
         CallId id = submission.id();
         GraphSegment constant = naming.compile(Growth.SUBMITTED, Task.literal(id.attempt() + "-" + id.nth()));
         CallTasks marker =
@@ -121,7 +116,7 @@ final class Caller {
     }
 
     <T extends @Nullable Object> T shield(Supplier<T> code) {
-        requireHeaders();
+        requireRunning();
         shields++;
         try {
             return code.get();
@@ -130,12 +125,6 @@ final class Caller {
         }
     }
 
-    void requireHeaders() {
-        requireRunning();
-        if (!naming.hasHeaders()) {
-            throw new GraphRejectedException(ClusterFeature.CALL_HEADERS.refusal());
-        }
-    }
 
     @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"
     }) // the task says what it returns, which may be null
@@ -162,11 +151,10 @@ final class Caller {
     /** A replay does not expose the values that an earlier try has replaced since. */
     void expose(String name, Object value) {
         requireRunning();
-        Replay replay =
-                naming.replay().orElseThrow(() -> new GraphRejectedException(ClusterFeature.EXPOSED_VALUES.refusal()));
+        
         byte[] encoded = ExposedValues.encode(name, value, naming.encoder());
-        if (!replay.isBehind()) {
-            graph.expose(name, encoded);
+        if (!naming.replay().isBehind()) {
+graph.expose(name, encoded);
         }
     }
 
@@ -180,9 +168,9 @@ final class Caller {
         }
     }
 
-    /** Empty if what this thread does is not recorded. Other threads and old clusters act as clients do. */
+    /** Empty if what this thread does is not recorded. Other threads act as clients do. */
     Optional<Replay> replay() {
-        return owner.equals(Thread.currentThread()) && !ended ? naming.replay() : Optional.empty();
+        return owner.equals(Thread.currentThread()) && !ended ? Optional.of(naming.replay()) : Optional.empty();
     }
 
     /** A value that a replay gets again. */

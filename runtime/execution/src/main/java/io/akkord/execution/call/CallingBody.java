@@ -3,11 +3,8 @@ package io.akkord.execution.call;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.LiteralBlock;
-import io.akkord.core.message.Deviation;
 import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -21,11 +18,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +55,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     private final Worker worker;
     private final boolean isDeclared;
-    private final Optional<CallHistory> history;
+    private final CallHistory history;
     /** Each gives a value of its own, or throws. */
     private final Map<CallId, Supplier<@Nullable Object>> answers = new HashMap<>();
 
@@ -71,8 +66,6 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     private volatile @Nullable Suspension suspension;
     private boolean keepsStack;
-    /** Completes when the time for its present wait is over, in a cluster that does not record limits. */
-    private volatile @Nullable CompletableFuture<Call> timer;
 
     private @Nullable BodySession session;
     private int answersTaken;
@@ -87,7 +80,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
         this.worker = worker;
         this.history =
-                !ClusterFeature.CHECKED_REPLAY.isIn(row.version) ? Optional.empty() : Optional.of(historyOf(row, code));
+                historyOf(row, code);
     }
 
     @Override
@@ -95,10 +88,6 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
         return row.life();
     }
 
-    @Override
-    public int clusterVersion() {
-        return row.version;
-    }
 
     @Override
     public List<byte[]> arguments() {
@@ -136,7 +125,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     }
 
     @Override
-    public Optional<CallHistory> history(int task) {
+    public CallHistory history(int task) {
         return history;
     }
 
@@ -167,12 +156,10 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     /** If the supervisor does not let it pass it cancels the attempt, and the wait ends with that. */
     @Override
-    public void check(ToSupervisor.Diverged report, Deviation how) {
+    public void check(ToSupervisor.Diverged report) {
         requireNotUnwound();
         if (!passed.contains(report.question()) && !answers.containsKey(report.question())) {
-            ToSupervisor question =
-                    ClusterFeature.CALL_HEADERS.isIn(row.version) ? new ToSupervisor.Deviated(report, how) : report;
-            await(new SuspendedException(report.question(), question, this));
+            await(new SuspendedException(report.question(), report, this));
         }
         answers.remove(report.question());
         passed.add(report.question());
@@ -188,20 +175,16 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     /** The supervisor decides between the answer and the time, so that all tries are told the same. */
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // telling throws nothing
+    
     public @Nullable Object answer(Call call, Duration limit) {
         requireNotUnwound();
         if (limit.compareTo(Duration.ZERO) <= 0) {
             // Also if it is answered: a failure leaves other tasks open.
             worker.tell(row, new ToSupervisor.Withdrawn(message(call)));
-        } else if (!answers.containsKey(call.id()) && history.isPresent()) {
+        } else if (!answers.containsKey(call.id()) ) {
             long millis = TimeUnit.NANOSECONDS.toMillis(TimeUnit.NANOSECONDS.convert(limit)) + 1;
             worker.tell(row, new ToSupervisor.Limited(message(call), millis));
-        } else if (!answers.containsKey(call.id())) {
-            CompletableFuture<Call> due = new CompletableFuture<>();
-            timer = due;
-            Delays.completeOnTimeout(due, call, TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS)
-                    .thenAccept(late -> worker.tell(row, new ToSupervisor.Withdrawn(message(late))));
+        
         }
         return answer(call);
     }
@@ -242,13 +225,6 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
         }
     }
 
-    private void stopTimer() {
-        CompletableFuture<Call> running = timer;
-        if (running != null) {
-            running.cancel(false);
-            timer = null;
-        }
-    }
 
     private void await(SuspendedException wait) {
         // A body that asks for something else each time might be replayed for ever.
@@ -263,7 +239,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
         requireNotUnwound();
         if (!keepsStack && suspension().keepsStack()) {
             keepsStack = true;
-            history.ifPresent(CallHistory::forgetOwnCalls);
+            history.forgetOwnCalls();
         }
     }
 
@@ -284,7 +260,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     /** What its last call gives: a value for the body to keep, or an exception that is thrown. */
     public void answered(CallId call, Supplier<@Nullable Object> answer) {
-        stopTimer();
+        
         answers.put(call, answer);
     }
 
@@ -312,7 +288,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     @Override
     public void abandon() {
-        stopTimer();
+        
         suspension().abandon();
     }
 }

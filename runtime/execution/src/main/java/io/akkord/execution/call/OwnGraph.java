@@ -2,13 +2,10 @@ package io.akkord.execution.call;
 
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphId;
-import io.akkord.core.graph.ClusterVersion;
-import io.akkord.core.message.Deviation;
 import io.akkord.core.message.ToSupervisor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -27,19 +24,15 @@ public interface OwnGraph {
         return List.of();
     }
 
-    /** Returns the cluster version whose formats the calls of the body may use. */
-    default int clusterVersion() {
-        return ClusterVersion.NEWEST;
-    }
 
-    /** What a task's body knows of its calls; empty if the cluster's version is too old for a checked replay. */
-    Optional<CallHistory> history(int task);
+    /** What a task's body knows of its calls. */
+    CallHistory history(int task);
 
     /** The token of a task. No task of another graph has it, not even of a deleted one with the same id. */
     EffectToken token(int task);
 
     /** Returns if a replay may go on although it departs from the earlier tries. */
-    void check(ToSupervisor.Diverged report, Deviation how);
+    void check(ToSupervisor.Diverged report);
 
     /** Whether the body is a declared workflow. */
     default boolean isDeclared() {

@@ -257,7 +257,7 @@ final class Replay {
 
     private void ask(List<CallId> about, String instead, long shape, Deviation how) {
         if (history.check() != ReplayCheck.NEVER) {
-            graph.check(history.question(about, instead, shape), how);
+            graph.check(history.question(about, instead, shape, how));
         }
     }
 

@@ -2,7 +2,6 @@ package io.akkord.execution.call;
 
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.Growth;
@@ -26,13 +25,11 @@ public final class RunEnd extends Error {
             throw new GraphRejectedException(
                     "only a named graph with a journal can continue as a new run; start the workflow with submit(name, task)");
         }
-        Replay replay = caller.replay()
-                .filter(any -> ClusterFeature.FURTHER_RUNS.isIn(graph.clusterVersion()))
-                .orElseThrow(() -> new GraphRejectedException(ClusterFeature.FURTHER_RUNS.refusal("continueAsNew")));
+        Replay replay = caller.naming().replay();
         byte[] run = SegmentCodec.encode(caller.naming().compile("", next));
         CallTasks marker = CallTasks.of(
                 Markers.action(caller.naming().compile("", Task.literal(run)), "continue", "as a new run"));
-        Growth.excess(marker.encoded(), graph.clusterVersion()).ifPresent(excess -> {
+        Growth.excess(marker.encoded()).ifPresent(excess -> {
             throw new GraphRejectedException("the tasks of the next run " + excess + "; pass smaller arguments");
         });
         caller.answer(

@@ -32,7 +32,7 @@ record SagaCalls(Caller caller, OwnGraph graph, Supplier<Session> outer) {
 
     @SuppressWarnings({"unchecked", "NullAway"}) // the task says what it returns, which may be null
     <T> WorkflowSession.Step<T> start(Task<T> step, Task<?> action) {
-        caller.requireHeaders();
+        caller.requireRunning();
         CallNaming.Named named = caller.submit(step, Role.STEP);
         return new Step<>(
                 new SubmissionHandle<>(

@@ -99,16 +99,16 @@ final class CheckedReplay implements OwnGraph {
     }
 
     @Override
-    public Optional<CallHistory> history(int caller) {
+    public CallHistory history(int caller) {
         return TaskHistory.of(state, caller)
-                .map(earlier -> new CallHistory(caller, attempt, earlier.calls(), earlier.check(), codec));
+                .map(earlier -> new CallHistory(caller, attempt, earlier.calls(), earlier.check(), codec)).orElseThrow();
     }
 
     @Override
-    public void check(ToSupervisor.Diverged report, Deviation how) {
-        tell(new ToSupervisor.Deviated(report, how), report.question());
+    public void check(ToSupervisor.Diverged report) {
+        tell(report, report.question());
         supervisor.divergenceOf(task).ifPresent(why -> {
-            throw end(how.isThrown() ? Reason.THROWS : Reason.DIVERGES, why);
+            throw end(report.how().isThrown() ? Reason.THROWS : Reason.DIVERGES, why);
         });
     }
 

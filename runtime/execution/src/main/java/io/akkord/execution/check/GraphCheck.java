@@ -1,6 +1,5 @@
 package io.akkord.execution.check;
 
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.supervisor.DryRun;
@@ -54,7 +53,7 @@ public final class GraphCheck {
         GraphView state = run.state();
         ProgramCode program = state.graph().program();
         TaskBodies bodies = new TaskBodies(code.of(ProgramCode.NONE.reading(program.readableVersion())), graph::stored);
-        bodies.useVersion(ClusterVersion.NEWEST);
+        
         OpenTasks open = new OpenTasks(graph, state, bodies);
         Set<Obstacle> found = new LinkedHashSet<>();
         for (int task : open.all().toArray()) {

@@ -29,7 +29,7 @@ record CheckpointHeader(int graph, int task, long length, int digest, int format
         return new CheckpointHeader(nameOf(graph), task, result.size(), result.digest(), formatOf(branch));
     }
 
-    /** A graph leaves the branch 0 only at a cluster version whose nodes all read the other formats. */
+    
     private static int formatOf(long branch) {
         return branch == 0 ? FORMAT : Long.hashCode(branch) | Integer.MIN_VALUE;
     }

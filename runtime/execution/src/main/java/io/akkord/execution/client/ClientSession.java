@@ -8,14 +8,12 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
-import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.Sharing;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ApplicationTransaction;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.graph.ClusterVersion;
@@ -65,15 +63,14 @@ public abstract class ClientSession implements Session, RuntimeSession {
         return sharing.chosen();
     }
 
-    /** Returns the encoder for a new graph that uses at most this cluster version. */
-    protected abstract ValueEncoder graphEncoder(int atMost);
+    /** Returns the encoder for a graph of this version. */
+    protected abstract ValueEncoder graphEncoder(int version);
 
     /** Whether the caller is a task that holds a slot of this session's own worker. */
     protected abstract boolean isInTask();
 
-    protected final OperationEncoder encoder(ProgramCode program, int atMost) {
-        int known = Math.min(atMost, Results.await(gateway.version().current()));
-        return new OperationEncoder(codec.forCluster(known), program.reading(known), gateway.version());
+    protected final OperationEncoder encoder(ProgramCode program, int version) {
+        return new OperationEncoder(codec.forCluster(version), program.reading(version));
     }
 
     private OperationEncoder encoder() {
@@ -285,8 +282,4 @@ public abstract class ClientSession implements Session, RuntimeSession {
         return isInTask() ? RuntimeSession.of(Session.current()).unrecorded() : this;
     }
 
-    @Override
-    public boolean supports(ClusterFeature feature) {
-        return Results.await(gateway.version().supports(feature));
-    }
 }

@@ -7,7 +7,6 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Sharing;
 import io.akkord.api.TaskStatus;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.await.ExposedValues;
 import io.akkord.core.graph.ProgramCode;
@@ -212,13 +211,7 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
 
     @Override
     public <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type) {
-        CompletionStage<ClientReply> asked = control()
-                .supports(ClusterFeature.EXPOSED_VALUES)
-                .thenCompose(mayHaveAny -> gateway.ask(
-                        id.value(),
-                        client -> mayHaveAny
-                                ? new GraphCommand.GetExposed(name, client)
-                                : new GraphCommand.GetStatus(client)));
+        CompletionStage<ClientReply> asked = gateway.ask(id.value(), client -> new GraphCommand.GetExposed(name, client));
         return gateway.forUser(asked.thenApply(reply -> {
             if (reply instanceof ClientReply.ResultInline value) {
                 return Optional.of(ExposedValues.cast(name, fetcher.decode(value), type));

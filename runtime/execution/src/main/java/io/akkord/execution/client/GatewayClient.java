@@ -5,7 +5,6 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.core.access.Pass;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.outbox.OutboxDelivery;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
@@ -55,8 +54,6 @@ public abstract class GatewayClient implements AutoCloseable {
     /** How many times its patience a submission waits for a cluster that is alive. */
     private static final int BUSY_PATIENCES = 10;
 
-    @SuppressWarnings("this-escape")
-    private final KnownVersion version = new KnownVersion(this);
 
     /** Before the next try: time for a coordinator that was knocked at, or for the next actor system. */
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(300);
@@ -122,6 +119,8 @@ public abstract class GatewayClient implements AutoCloseable {
     private final AtomicBoolean isProbing = new AtomicBoolean();
     /** When a coordinator last answered anything. */
     private volatile long aliveNanos;
+
+private volatile boolean hasContact;
 
     private volatile @Nullable String ended;
     private volatile @Nullable ClusterUnavailableException refusal;
@@ -353,7 +352,8 @@ public abstract class GatewayClient implements AutoCloseable {
                     .whenComplete((reply, error) -> advance(question, () -> {
                         if (reply != null) {
                             aliveNanos = runtime.nanos();
-                            question.answer.complete(reply);
+hasContact = true;
+question.answer.complete(reply);
                         } else {
                             unanswered(question, number, Results.causeOf(error), () -> present.avoid(way));
                         }
@@ -366,11 +366,10 @@ public abstract class GatewayClient implements AutoCloseable {
         }
     }
 
-    /** A coordinator tells its version without its journal and its supervisors, so it does that even under overload. */
+    
     private void probe(Gateways present) {
         if (isProbing.compareAndSet(false, true)) {
-            CompletableFuture.completedStage(ClusterVersion.OLDEST)
-                    .thenCompose(present::askVersion)
+            CompletableFuture.completedStage(present).thenCompose(Gateways::probe)
                     .whenComplete((known, silence) -> {
                         if (silence == null) {
                             aliveNanos = runtime.nanos();
@@ -442,7 +441,8 @@ public abstract class GatewayClient implements AutoCloseable {
         end("the session is closed");
     }
 
-    public KnownVersion version() {
-        return version;
+    /** Completes as soon as a coordinator has answered this client for the first time. */
+    CompletionStage<?> contact() {
+        return hasContact || gateways().isAlone() ? CompletableFuture.completedStage(true) : repeat(() -> gateways().probe());
     }
 }

@@ -6,7 +6,6 @@ import io.akkord.core.protocol.Recipient;
 import io.akkord.core.protocol.ReplyInbox;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -35,11 +34,9 @@ public interface Gateways {
     /** Whether the only coordinator is in the client's own process. */
     boolean isAlone();
 
-    /** The cluster's version, if the client's own process is a coordinator. */
-    OptionalInt ownVersion();
 
-    /** Asks the coordinators for their version, until one has at least the wanted one or all have answered. */
-    CompletionStage<Integer> askVersion(int wanted);
+    /** Completes when any coordinator shows that it is running, which it does even under overload. It fails if none does. */
+    CompletionStage<?> probe();
 
     /** Names the gateways in an error message. */
     String describe();

@@ -6,7 +6,6 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Sharing;
 import io.akkord.api.StandingGraphs;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.RunIds;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.packed.PackedReader;
@@ -38,18 +37,11 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
     /** A task does not wait for the clean-up, which may need its slot. */
     CompletionStage<GraphStatus> cancel(String reason) {
         boolean waits = !CurrentSession.isBound();
-        return supports(ClusterFeature.CLEAN_UP)
-                .thenCompose(mayCleanUp -> mayCleanUp
-                        ? gateway.ask(id.value(), client -> new GraphCommand.RequestCancel(reason, client))
-                                .thenApply(this::accepted)
-                        : terminate(reason))
+        return gateway.ask(id.value(), client -> new GraphCommand.RequestCancel(reason, client)).thenApply(this::accepted)
                 .thenCompose(now ->
                         waits ? cleanedUp(now, gateway.runtime().nanos()) : CompletableFuture.completedStage(now));
     }
 
-    CompletionStage<Boolean> supports(ClusterFeature feature) {
-        return gateway.version().supports(feature);
-    }
 
     private CompletionStage<GraphStatus> cleanedUp(GraphStatus now, long since) {
         return now.state().isFinal() || gateway.runtime().isOver(CLEAN_UP_PATIENCE, since)
@@ -64,8 +56,7 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
                             ? "graph " + id + " has no journal to resume from; submit it again"
                             : "graph " + id + " is a round of a stream; start the stream again");
         }
-        return supports(ClusterFeature.GRAPH_RETRY)
-                .thenCompose(mayRetry -> mayRetry ? status.get() : refused(ClusterFeature.GRAPH_RETRY.refusal()))
+        return status.get()
                 .thenCompose(now -> now.state() == GraphStatus.State.FAILED
                         ? retry(by, now.epoch())
                         : refused("graph " + id + " is " + now.state()
@@ -97,21 +88,12 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
         if (id.isTransient()) {
             return refused("graph " + id + " has no journal to reset; submit it again");
         }
-        return supports(ClusterFeature.WORKFLOW_RESET)
-                .thenCompose(may -> may ? status.get() : refused(ClusterFeature.WORKFLOW_RESET.refusal()));
+        return status.get();
     }
 
     CompletionStage<GraphStatus> acceptChanged(Map<String, String> successors, String by) {
         long request = gateway.runtime().unique();
-        return supports(ClusterFeature.LAMBDA_SUCCESSORS)
-                .thenCompose(hasSuccessors -> hasSuccessors || successors.isEmpty()
-                        ? gateway.ask(
-                                        id.value(),
-                                        client -> hasSuccessors
-                                                ? new GraphCommand.AcceptCode(request, successors, by, client)
-                                                : new GraphCommand.AcceptChanged(by, client))
-                                .thenApply(this::accepted)
-                        : refused(ClusterFeature.LAMBDA_SUCCESSORS.refusal()));
+        return gateway.ask(id.value(), client -> new GraphCommand.AcceptCode(request, successors, by, client)).thenApply(this::accepted);
     }
 
     CompletionStage<GraphStatus> replaceCode(ProgramCode code, String by) {
@@ -122,16 +104,12 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
                             : "this session sends no code, so it cannot replace the code of graph " + id
                                     + (code.whyNotSent().isEmpty() ? "" : ": " + code.whyNotSent()));
         }
-        return supports(ClusterFeature.CODE_REPLACEMENT)
-                .thenCompose(
-                        mayReplace -> mayReplace ? status.get() : refused(ClusterFeature.CODE_REPLACEMENT.refusal()))
+        return status.get()
                 .thenCompose(known -> askTwoLives(client -> new GraphCommand.ReplaceCode(code.hash(), by, client)));
     }
 
     CompletionStage<GraphStatus> reassign(Sharing change, String by) {
-        return supports(ClusterFeature.ALLOCATION)
-                .thenCompose(
-                        may -> may ? status.get() : refused(ClusterFeature.ALLOCATION.refusal("reassigning a graph")))
+        return status.get()
                 .thenCompose(
                         known -> gateway.ask(id.value(), client -> new GraphCommand.ReassignGraph(change, by, client)))
                 .thenApply(this::accepted);
@@ -154,8 +132,7 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
     }
 
     private CompletionStage<List<GraphId>> requestRuns(Function<Recipient<ClientReply>, GraphCommand> request) {
-        return supports(ClusterFeature.SCHEDULE_POLICIES)
-                .thenCompose(may -> may ? status.get() : refused(ClusterFeature.SCHEDULE_POLICIES.refusal()))
+        return status.get()
                 .thenCompose(known -> gateway.ask(id.value(), request))
                 .thenApply(reply -> {
                     if (!(reply instanceof ClientReply.ResultInline dueMillis)) {

@@ -11,7 +11,6 @@ import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ApplicationTransaction;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.GeneratedKeys;
 import io.akkord.core.await.OutsideValues;
 import io.akkord.core.await.SignalTries;
@@ -75,9 +74,7 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
     void signalWithStart(GraphId graph, Task<?> workflow, String key, String name, Object value, ValueEncoder encoder) {
         long id = OutsideValues.signalId(name, key);
 
-        if (!gateway.finish(gateway.version().supports(ClusterFeature.FURTHER_RUNS))) {
-            throw new GraphRejectedException(ClusterFeature.FURTHER_RUNS.refusal("a signal that starts a run"));
-        }
+        
         if (!UserNames.mayBe(graph) || StandingGraphs.isEntity(graph.value())) {
             throw new IllegalArgumentException(
                     "the name " + graph + " is not that of a workflow with a journal; choose another name");
@@ -144,10 +141,7 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
     }
 
     GraphHandle<Void> schedule(String name, Schedule times, byte[] run) {
-        boolean hasPolicies = times.overlap().isPresent() || times.catchUp().isPresent();
-        if (hasPolicies && !gateway.finish(gateway.version().supports(ClusterFeature.SCHEDULE_POLICIES))) {
-            throw new GraphRejectedException(ClusterFeature.SCHEDULE_POLICIES.refusal());
-        }
+        
         GraphHandle<Void> schedule = StandingGraphs.openSchedule(session, name);
         if (sharing.differFrom(schedule.id())) {
             gateway.finish(schedule.reassign(sharing.chosen(), "its program"));
@@ -160,10 +154,7 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
                 ClientReply.Accepted.class,
                 gateway.ask(
                         schedule.id().value(),
-                        client -> hasPolicies
-                                ? new GraphCommand.SetScheduleWithPolicies(
-                                        times.cron(), zone, overlap, catchUp, run, client)
-                                : new GraphCommand.SetSchedule(times.cron(), zone, run, client)));
+                        client -> new GraphCommand.SetSchedule(times.cron(), zone, overlap, catchUp, run, client)));
         new StaleRuns(session, gateway, submitter, sharing).replace(schedule.id(), run);
         return schedule;
     }

@@ -15,7 +15,6 @@ import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.WaitTimeoutException;
 import io.akkord.api.internal.ApplicationTransaction;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.QueryLabel;
 import io.akkord.core.access.StreamOwnership;
 import io.akkord.core.graph.ClusterVersion;
@@ -91,12 +90,12 @@ final class GraphStarter {
 
     <T> T compute(Task<T> task, Duration limit) {
         long began = gateway.runtime().nanos();
-        CompletionStage<Integer> version = gateway.version().current();
-        if (!Results.awaitAny(List.of(version), limit)) {
+        CompletionStage<?> contact = gateway.contact();
+        if (!Results.awaitAny(List.of(contact), limit)) {
             throw new WaitTimeoutException("no coordinator answered within " + DurationText.of(limit)
                     + ", so the tasks were not submitted; increase the timeout, or check that the cluster is up");
         }
-        gateway.runtime().await(version);
+        gateway.runtime().await(contact);
         return call(task, submitted -> calls.result(submitted.graph(), submitted.accepted(), limit, began));
     }
 
@@ -161,7 +160,7 @@ final class GraphStarter {
 
     /** Returns the older version in which a refused graph may have been stored. A pruned name has none, so all are tried. */
     private OptionalInt formerVersionOf(Submitted<?> refused) {
-        if (!ClusterFeature.CODE_DOWNLOAD.isIn(refused.version())) {
+        if (refused.version() == ClusterVersion.OLDEST) {
             return OptionalInt.empty();
         }
         ClientReply reply = askProgram(refused.graph().id().value());
@@ -247,8 +246,7 @@ final class GraphStarter {
 
     private static GraphSegment labelled(GraphSegment segment) {
         return QueryLabel.current()
-                .filter(any ->
-                        ClusterFeature.QUERY_LABELS.isIn(segment.program().readableVersion()))
+                
                 .map(label -> segment.withProgram(segment.program().forQuery(label)))
                 .orElse(segment);
     }
@@ -271,7 +269,7 @@ final class GraphStarter {
         return StreamOwnership.roundOfRequest(id.value())
                 .map(this::programOf)
                 .<ValueEncoder>map(program ->
-                        new OperationEncoder(codec.forCluster(program.readableVersion()), program, gateway.version()))
+                        new OperationEncoder(codec.forCluster(program.readableVersion()), program))
                 .orElseGet(() -> encoders.apply(highestVersion));
     }
 
@@ -280,9 +278,7 @@ final class GraphStarter {
         if (!(reply instanceof ClientReply.Program program)) {
             throw ResultFetcher.exception(reply);
         }
-        ProgramCode code = program.code().orElseThrow(() -> ResultFetcher.unknown(new GraphId(graph)));
-        // A newer client may have submitted it, and this one must be able to read the results of its own graphs.
-        return code.reading(Math.min(code.readableVersion(), ClusterVersion.NEWEST));
+        return program.code().orElseThrow(() -> ResultFetcher.unknown(new GraphId(graph)));
     }
 
     private ClientReply askProgram(String graph) {
@@ -335,9 +331,7 @@ final class GraphStarter {
 
     /** A graph that is opened again must be given the tasks that it was given before. */
     private int storedVersion(GraphId id) {
-        if (!gateway.runtime().await(gateway.version().supports(ClusterFeature.CODE_DOWNLOAD))) {
-            return ClusterVersion.OLDEST;
-        }
+        
         // If the question is refused, so is the submission, with a better reason.
         return askProgram(id.value()) instanceof ClientReply.Program stored
                 ? stored.code().map(ProgramCode::readableVersion).orElse(ClusterVersion.NEWEST)

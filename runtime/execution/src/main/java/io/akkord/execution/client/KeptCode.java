@@ -3,7 +3,6 @@ package io.akkord.execution.client;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.StandingGraphs;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
@@ -63,7 +62,7 @@ final class KeptCode {
         return !own.hash().isEmpty()
                 && StandingGraphs.streamOf(id.value()).isEmpty()
                 && !StandingGraphs.isScattered(id.value())
-                && ClusterFeature.CODE_DOWNLOAD.isIn(gateway.version().getAsInt());
+                ;
     }
 
     private static boolean isOtherUpload(ProgramCode stored, ProgramCode own) {

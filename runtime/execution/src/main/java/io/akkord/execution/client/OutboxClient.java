@@ -3,7 +3,6 @@ package io.akkord.execution.client;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.internal.ApplicationTransaction;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.name.UserNames;
 import io.akkord.core.outbox.OutboxDelivery;
 import io.akkord.core.outbox.OutboxRequest;
@@ -30,9 +29,7 @@ record OutboxClient(GatewayClient gateway) {
                     + " bytes, and the limit in a transaction is " + OutboxRequest.MOST_BYTES
                     + "; keep large values in your own tables, and pass their keys");
         }
-        if (!gateway.runtime().await(gateway.version().supports(ClusterFeature.OUTBOX))) {
-            throw new GraphRejectedException(ClusterFeature.OUTBOX.refusal("a start or a signal in a transaction"));
-        }
+        
         if (gateway.hasDurableJournal()) {
             OutboxWriter.insert(transaction.connection(), graph, request, verifies -> place(graph, request, verifies));
         } else {
@@ -70,11 +67,7 @@ record OutboxClient(GatewayClient gateway) {
         if (!gateway.hasDurableJournal() || !UserNames.mayBe(new GraphId(graph))) {
             return CompletableFuture.completedFuture(false);
         }
-        return gateway.version()
-                .current()
-                .thenCompose(version -> ClusterFeature.OUTBOX.isIn(version)
-                        ? awaitStart(graph, gateway.runtime().nanos())
-                        : CompletableFuture.completedFuture(false));
+        return awaitStart(graph, gateway.runtime().nanos());
     }
 
     private CompletionStage<Boolean> awaitStart(String graph, long since) {

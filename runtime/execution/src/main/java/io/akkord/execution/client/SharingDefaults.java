@@ -2,10 +2,8 @@ package io.akkord.execution.client;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
-import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Session;
 import io.akkord.api.Sharing;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.view.SessionView;
 import io.akkord.core.access.StreamOwnership;
 import io.akkord.core.protocol.ClientReply;
@@ -74,10 +72,7 @@ final class SharingDefaults {
             return new SubmissionTerms(options, Optional.empty());
         }
         Sharing all = Sharing.of(options).orElse(own).orElse(inherited.orElse(Sharing.NONE));
-        if ((all.pool().isPresent() || all.priority().isPresent())
-                && !gateway.runtime().await(gateway.version().supports(ClusterFeature.ALLOCATION))) {
-            throw new GraphRejectedException(ClusterFeature.ALLOCATION.refusal("a pool or a priority"));
-        }
+        
         return new SubmissionTerms(
                 options.withSharing(all), inherited.map(values -> values.pool().orElse("")));
     }
@@ -93,10 +88,7 @@ final class SharingDefaults {
 
     /** The graph is asked each time, because an operator may have changed its values. */
     private Optional<Sharing> valuesOf(GraphId graph) {
-        if (!ClusterFeature.ALLOCATION.isIn(
-                gateway.runtime().await(gateway.version().current()))) {
-            return Optional.empty();
-        }
+        
         ClientReply reply = gateway.runtime().await(gateway.ask(graph.value(), GraphCommand.GetStatus::new));
         if (!(reply instanceof ClientReply.Status known)) {
             throw ResultFetcher.exception(reply);

@@ -37,7 +37,7 @@ public final class WorkerCode {
     private final ValueCodec codec;
     private final Resolvers resolvers;
 
-    /** The worker's own classes, by the cluster version whose formats results may have. */
+    /** The worker's own classes, by the version of the graphs that use them. */
     private final Map<Integer, InstalledCode> own = new HashMap<>();
 
     private final Serializers.Source serializers;

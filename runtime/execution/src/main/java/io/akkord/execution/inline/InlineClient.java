@@ -1,7 +1,6 @@
 package io.akkord.execution.inline;
 
 import io.akkord.api.GraphId;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
@@ -20,7 +19,6 @@ import io.akkord.execution.transfer.TransferException;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
@@ -107,14 +105,10 @@ final class InlineClient extends GatewayClient implements Gateways, ResultTransf
         return true;
     }
 
-    @Override
-    public OptionalInt ownVersion() {
-        return OptionalInt.of(ClusterVersion.NEWEST);
-    }
 
     @Override
-    public CompletionStage<Integer> askVersion(int wanted) {
-        return CompletableFuture.completedFuture(ClusterVersion.NEWEST);
+    public CompletionStage<?> probe() {
+        return CompletableFuture.completedFuture(true);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.akkord.execution.inline;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.worker.state.TaskRow;
@@ -23,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The processes of an inline cluster, and the storage that survives them. */
@@ -61,7 +59,6 @@ public final class InlineCluster implements AutoCloseable {
     private SplittableRandom random;
     private List<String> workerNames = List.of("inline");
     private volatile boolean isConcurrent;
-    private volatile Predicate<ClusterFeature> features = any -> true;
 
     /** @param isolatesWorkers as for {@link InlineNetwork} */
     public InlineCluster(EventLoop loop, ClassLoader loader, InlineCodecs codecs, boolean isolatesWorkers) {
@@ -122,14 +119,7 @@ public final class InlineCluster implements AutoCloseable {
         });
     }
 
-    /** Hides features from all sessions, those of tasks too, so that libraries behave as on a cluster of an older version. */
-    public void offerOnly(Predicate<ClusterFeature> offered) {
-        features = offered;
-    }
 
-    boolean offers(ClusterFeature feature) {
-        return features.test(feature);
-    }
 
     boolean isConcurrent() {
         return isConcurrent;

@@ -6,7 +6,6 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.allow.AllowList;
@@ -70,8 +69,8 @@ public class InlineSession extends ClientSession {
     }
 
     @Override
-    protected final ValueEncoder graphEncoder(int atMost) {
-        return encoder(ProgramCode.NONE, atMost);
+    protected ValueEncoder graphEncoder(int version) {
+return encoder(ProgramCode.NONE, version);
     }
 
     @Override
@@ -92,10 +91,6 @@ public class InlineSession extends ClientSession {
         return graph;
     }
 
-    @Override
-    public boolean supports(ClusterFeature feature) {
-        return client.cluster.offers(feature);
-    }
 
     @Override
     protected Instant readClock() {

@@ -2,7 +2,6 @@ package io.akkord.execution.inline;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.link.LinkCodecs;
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerInfo;
@@ -178,10 +177,6 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
         return new JournalTimeline(cluster.journal.timeline(), false);
     }
 
-    @Override
-    public int clusterVersion() {
-        return ClusterVersion.NEWEST;
-    }
 
     @Override
     public WorkerAccess workers() {

@@ -1,7 +1,5 @@
 package io.akkord.execution.operation;
 
-import io.akkord.api.OperationRefusedException;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.packed.PackedReader;
@@ -24,7 +22,7 @@ final class Captured {
     private Captured() {}
 
     /** @param mayRefer whether the cluster can read references to instances */
-    static byte[] encode(ValueCodec codec, SerializedLambda lambda, String shown, BooleanSupplier mayRefer) {
+    static byte[] encode(ValueCodec codec, SerializedLambda lambda, String shown) {
         PackedWriter out = new PackedWriter();
         for (int i = 0; i < lambda.getCapturedArgCount(); i++) {
             String instance = CapturedInstances.nameOf(codec.instances(), lambda, i, shown);
@@ -32,13 +30,9 @@ final class Captured {
                 Object argument = i == 0 && CompactClasses.needsNoReceiver(lambda) ? null : lambda.getCapturedArg(i);
                 String type = argument == null ? "null" : argument.getClass().getSimpleName();
                 out.bytes(codec.encode(argument, shown + ": captured argument " + i + " (" + type + ")"));
-            } else if (mayRefer.getAsBoolean()) {
-                out.bytes(InstanceReferences.encode(instance));
             } else {
-                throw new OperationRefusedException(shown + " uses the bean or instance \"" + instance
-                        + "\", which needs cluster version " + ClusterFeature.INSTANCES.version()
-                        + "; run \"akkord upgrade\" when all nodes run this release");
-            }
+out.bytes(InstanceReferences.encode(instance));
+}
         }
         return out.toBytes();
     }

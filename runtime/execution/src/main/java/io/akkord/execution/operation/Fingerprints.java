@@ -1,6 +1,5 @@
 package io.akkord.execution.operation;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.core.graph.CapturedValues;
 import io.akkord.core.graph.CodeFingerprint;
@@ -49,10 +48,6 @@ final class Fingerprints {
             return CodeFingerprint.isPortable(spec.fingerprint()) ? PORTABLE : EXACT;
         }
 
-        /** The form that is written at a cluster version. */
-        static Form in(int version) {
-            return ClusterFeature.LAMBDA_SUCCESSORS.isIn(version) ? PORTABLE : EXACT;
-        }
 
         long fingerprint(long own, long reached) {
             return this == EXACT ? CodeFingerprint.of(own, reached) : CodeFingerprint.portable(own, reached);

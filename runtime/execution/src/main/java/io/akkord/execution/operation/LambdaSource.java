@@ -33,7 +33,7 @@ final class LambdaSource {
     /** Finished specifications, if the class captures nothing and so always has the same; by the way they are called. */
     private final Map<OperationSpec.Kind, OperationSpec> known = new ConcurrentHashMap<>();
 
-    private final Map<Fingerprints.Form, Long> codeFingerprints = new ConcurrentHashMap<>();
+    private volatile @Nullable Long codeFingerprint;
 
     private LambdaSource(Class<?> type) {
         this.names = new StableNames(type.getClassLoader());
@@ -82,12 +82,12 @@ final class LambdaSource {
         return known.get(kind);
     }
 
-    /** The fingerprint of the code behind the class, which is computed once for each form. */
-    long codeFingerprint(Fingerprints.Form form, LongSupplier compute) {
-        Long found = codeFingerprints.get(form);
+    /** The fingerprint of the code behind the class, which is computed once . */
+    long codeFingerprint( LongSupplier compute) {
+        Long found = codeFingerprint;
         if (found == null) {
             found = compute.getAsLong();
-            codeFingerprints.put(form, found);
+            codeFingerprint = found;
         }
         return found;
     }

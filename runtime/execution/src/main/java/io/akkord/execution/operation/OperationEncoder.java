@@ -1,12 +1,10 @@
 package io.akkord.execution.operation;
 
-import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.Declaration;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
@@ -18,7 +16,6 @@ import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.type.Notices;
 import java.lang.invoke.SerializedLambda;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,30 +32,26 @@ public final class OperationEncoder implements ValueEncoder {
     private final ValueCodec codec;
     private final ProgramCode program;
 
-    private final IntSupplier version;
 
-    /** An encoder of what every cluster can read. */
+    
     public OperationEncoder(ValueCodec codec) {
-        this(codec, ProgramCode.NONE, () -> ClusterVersion.OLDEST);
+        this(codec, ProgramCode.NONE);
     }
 
-    /**
-     * @param program code that the cluster has already, and that goes with the graph
-     * @param version gives the {@link ClusterVersion} whose formats may be used
-     */
-    public OperationEncoder(ValueCodec codec, ProgramCode program, IntSupplier version) {
-        this(codec, program, version, null);
+    /** @param program code that the cluster has already, and that goes with the graph */
+    public OperationEncoder(ValueCodec codec, ProgramCode program) {
+        this(codec, program, null);
     }
 
-    private OperationEncoder(ValueCodec codec, ProgramCode program, IntSupplier version, @Nullable ValueEncoder outer) {
+    private OperationEncoder(ValueCodec codec, ProgramCode program, @Nullable ValueEncoder outer) {
         ValueEncoder names = outer == null ? this : outer;
         this.codec = codec.naming(
                 (function, impure) -> nameInValue(function, names.operation(function, Task.Kind.CALL), impure));
         this.program = program;
-        this.version = version;
+        
     }
 
-    /** The bytes of a value are part of a named graph's content, so they must not depend on the cluster's version. */
+    /** The bytes of a value are part of a named graph's content, so they keep the fingerprint that every release has written. */
     private byte[] nameInValue(Operation function, OperationSpec named, boolean impure) {
         OperationSpec spec =
                 named.isDeclared() ? withClassFingerprint(function, LambdaSource.of(function), named.kind()) : named;
@@ -75,27 +68,20 @@ public final class OperationEncoder implements ValueEncoder {
 
     /** For an encoder that wraps this one, and is to see the functions inside of values too. */
     public OperationEncoder within(ValueEncoder outer) {
-        return new OperationEncoder(codec, program, version, outer);
+        return new OperationEncoder(codec, program, outer);
     }
 
     @Override
     public boolean marksMerged(OperationSpec operation) {
-        return operation.fingerprint() != Fingerprints.NONE && writesCodeFingerprints();
+        return operation.fingerprint() != Fingerprints.NONE ;
     }
 
-    @Override
-    public int clusterVersion() {
-        return version.getAsInt();
-    }
 
     @Override
     public int graphVersion() {
         return codec.graphVersion();
     }
 
-    private boolean writesCodeFingerprints() {
-        return ClusterFeature.CODE_FINGERPRINTS.isIn(version.getAsInt());
-    }
 
     @Override
     public ProgramCode program() {
@@ -126,7 +112,7 @@ public final class OperationEncoder implements ValueEncoder {
                         throw new OperationRefusedException(refusal);
                     });
         }
-        if (declaration != null && ClusterFeature.DECLARED_NAMES.isIn(clusterVersion())) {
+        if (declaration != null ) {
             return declared(declaration, operation, spec);
         }
         if (declaration == null
@@ -137,14 +123,13 @@ public final class OperationEncoder implements ValueEncoder {
         }
         if (spec.fingerprint() == Fingerprints.NONE
                 || spec.fingerprint() == Fingerprints.OF_NO_CODE
-                || !writesCodeFingerprints()) {
+                ) {
             return spec;
         }
-        Fingerprints.Form form = Fingerprints.Form.in(clusterVersion());
+        
         return spec.withFingerprint(source.codeFingerprint(
-                form,
                 () -> classOf(operation, spec.className())
-                        .map(type -> Fingerprints.ofCode(type, spec, form))
+                        .map(type -> Fingerprints.ofCode(type, spec, Fingerprints.Form.PORTABLE))
                         .orElse(spec.fingerprint())));
     }
 
@@ -175,9 +160,7 @@ public final class OperationEncoder implements ValueEncoder {
     }
 
     private OperationSpec byName(Declaration.Reference reference) {
-        if (!ClusterFeature.DECLARED_NAMES.isIn(clusterVersion())) {
-            throw new GraphRejectedException(ClusterFeature.DECLARED_NAMES.refusal());
-        }
+        
         return OperationSpec.declared(reference.declaration(), "", String.valueOf(reference.arity()), new byte[0]);
     }
 
@@ -227,7 +210,7 @@ public final class OperationEncoder implements ValueEncoder {
         if (CapturedVariables.areAssigned(operation.getClass(), lambda)) {
             refuseAssignment(operation, shown);
         }
-        byte[] captured = Captured.encode(codec, lambda, shown, () -> ClusterFeature.INSTANCES.isIn(clusterVersion()));
+        byte[] captured = Captured.encode(codec, lambda, shown);
         OperationSpec spec = new OperationSpec(
                 kind,
                 names.first(className),

@@ -3,14 +3,12 @@ package io.akkord.execution.task;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Task;
-import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.growth.Growth;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.value.ValueCodec;
 import java.util.Map;
-import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +17,8 @@ import org.jspecify.annotations.Nullable;
  * that the function passes on as they are do not travel again: the returned tasks read the same results.
  *
  * @param call of the user's function
- * @param version gives the {@link io.akkord.core.graph.ClusterVersion} whose formats may be used
  */
-record GrowingBody(TaskBody call, ValueCodec codec, IntSupplier version) implements TaskBody {
+record GrowingBody(TaskBody call, ValueCodec codec) implements TaskBody {
 
     /** Nobody asks for what stands for the result by its name. */
     private static final String STAND_IN = "";
@@ -102,7 +99,7 @@ record GrowingBody(TaskBody call, ValueCodec codec, IntSupplier version) impleme
                     "the operation of a flatMap, a recover or an onCancel returned null; return a task, such as Task.literal(value)");
         }
         GraphCompiler compiler =
-                new GraphCompiler(new OperationEncoder(codec, ProgramCode.NONE, version), GraphOptions.DEFAULT);
+                new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT);
         for (Object value : referable) {
             compiler.refer(value);
         }
@@ -110,7 +107,7 @@ record GrowingBody(TaskBody call, ValueCodec codec, IntSupplier version) impleme
     }
 
     private byte[] withinLimit(byte[] growth) {
-        Growth.excess(growth, version.getAsInt()).ifPresent(excess -> {
+        Growth.excess(growth).ifPresent(excess -> {
             throw new GraphRejectedException(
                     "the tasks that were returned " + excess
                             + "; return fewer tasks and let those return the rest, and pass large values as inputs or results instead of literals");

@@ -1,7 +1,8 @@
 package io.akkord.execution.task;
 
+import io.akkord.execution.naming.StableNames;
+import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.reference.UnreadableClassError;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.code.GraphCode;
 import io.akkord.execution.operation.OperationMissingException;
@@ -40,7 +41,6 @@ public final class TaskBodies {
     private final Set<OperationSpec> uncompared = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable Row[] rows = new Row[0];
-    private volatile int version = ClusterVersion.OLDEST;
 
     /**
      * An empty table.
@@ -62,10 +62,6 @@ public final class TaskBodies {
         this.codec = code.codec();
     }
 
-    /** From now on the tasks that bodies return use the formats of this {@link ClusterVersion}. */
-    public void useVersion(int clusterVersion) {
-        version = clusterVersion;
-    }
 
     public GraphCode code() {
         return code;
@@ -161,9 +157,9 @@ public final class TaskBodies {
     private TaskBody make(OperationSpec spec) {
         compareLate(spec);
         return switch (spec.kind()) {
-            case CALL -> new Bodies.Call(code.resolve(spec), codec);
-            case FOLD -> new Bodies.Fold(requireTwo(code.resolve(spec)), codec);
-            case METHOD -> new MethodBody(() -> new Bodies.Call(code.resolve(spec), codec), codec);
+            case CALL -> new Bodies.Call(resolve(spec), codec);
+            case FOLD -> new Bodies.Fold(requireTwo(resolve(spec)), codec);
+            case METHOD -> new MethodBody(() -> new Bodies.Call(resolve(spec), codec), codec);
             case ANSWER -> new AnswerBody(codec);
             case GATHER, EXCHANGE -> new Bodies.Gather(codec);
             case CONSTANT, PART, SETTLE -> new Bodies.Constant(codec);
@@ -177,8 +173,13 @@ public final class TaskBodies {
         };
     }
 
-    private GrowingBody growing(OperationSpec spec) {
-        return new GrowingBody(new Bodies.Call(code.resolve(spec), codec), codec, () -> version);
+    /** A stored graph keeps its meaning. */
+private ResolvedOperation resolve(OperationSpec spec) {
+return code.resolve(ClusterFeature.PROTECTED_OUTPUTS.isIn(codec.graphVersion()) ? spec : spec.withMethodName(new StableNames(codec.loader()).formerMethod(spec.className(), spec.methodName())));
+}
+
+private GrowingBody growing(OperationSpec spec) {
+        return new GrowingBody(new Bodies.Call(resolve(spec), codec), codec);
     }
 
     private FusedStep[] steps(OperationSpec fused) {
@@ -189,8 +190,8 @@ public final class TaskBodies {
         OperationSpec spec = row(row).spec;
         compareLate(spec);
         return switch (spec.kind()) {
-            case CALL -> new FusedStep(spec.kind(), code.resolve(spec), codec);
-            case FOLD -> new FusedStep(spec.kind(), requireTwo(code.resolve(spec)), codec);
+            case CALL -> new FusedStep(spec.kind(), resolve(spec), codec);
+            case FOLD -> new FusedStep(spec.kind(), requireTwo(resolve(spec)), codec);
             default -> new FusedStep(spec.kind(), null, codec);
         };
     }

@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * of a failure are a text. Requests follow one another; there is one response to each.
  *
  * <p>Requests for parts continue as {@link PartsWire} says, and those that may be relayed as {@link Broadcasts} says.
- * Kinds from {@link #BATCH} on need cluster version 3. A server may answer
- * them with the single byte {@link #BUSY} and close the connection.
+ * A server may answer the kinds from {@link #BATCH} on with the single byte {@link #BUSY} and close the connection.
  */
 final class Wire {
 

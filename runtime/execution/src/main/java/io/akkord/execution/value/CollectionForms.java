@@ -101,7 +101,7 @@ final class CollectionForms {
         return map;
     }
 
-    /** Keeps or refuses the {@link Rule} of a collection. Graphs of older cluster versions get the plain form and a warning. */
+    /** Keeps or refuses the {@link Rule} of a collection. Graphs of releases before 0.4 get the plain form and a warning. */
     static Form withRules(Class<?> type, Form plain) {
         if (CollectionRules.isPlain(type)) {
             return plain;
@@ -131,7 +131,7 @@ final class CollectionForms {
                         + ", which is not encoded. "
                         + (out.keepsRules() || rule.kind() == Rule.Kind.DOUBTFUL
                                 ? "Pass a standard collection to confirm that its readers do not depend on that."
-                                : "Graphs that are submitted at cluster version 4 or later keep or refuse such rules."));
+                                : "New graphs keep or refuse such rules."));
     }
 
     /** Returns false if the plain form is to be written. */

@@ -97,8 +97,7 @@ final class ConvertedForm implements Form {
             }
             throw new Unencodable(type.getName() + " cannot be encoded, because "
                     + converter.kind().words()
-                    + " needs a graph of cluster version 4; once all nodes run this release, run \"akkord upgrade\""
-                    + " and submit a new graph");
+                    + " is not available in a graph that was stored before release 0.4; submit a new graph");
         }
     }
 

@@ -52,7 +52,7 @@ final class RecordForm {
     /** The shape without any {@link Added} component, then those with one more each; the last is that of the whole record. */
     private final int[] shapes;
 
-    /** The cluster version that each added component requires. */
+    /** The version of a graph that each added component requires. */
     private final int[] addedSince;
 
     private final IntFunction<String> places = this::describe;

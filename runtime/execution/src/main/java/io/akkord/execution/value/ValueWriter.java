@@ -22,7 +22,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one value in the format of a cluster version, and keeps what it has said about the value's classes and their enclosing
+ * Writes one value in the format of a graph's version, and keeps what it has said about the value's classes and their enclosing
  * objects. Used by one thread.
  */
 final class ValueWriter extends ByteWriter {
@@ -124,7 +124,7 @@ final class ValueWriter extends ByteWriter {
                 type,
                 "stored by its fields",
                 () -> "A " + type.getName() + " is stored by its fields and may arrive changed, because " + reason
-                        + ". Graphs that are submitted at cluster version 4 or later reproduce or refuse it.");
+                        + ". New graphs reproduce or refuse it.");
     }
 
     /** Returns the innermost object whose fields are being written, or null. */

@@ -82,8 +82,7 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
                     && !codec.writesLayouts()
                     && (place != Completions.HELD || isParts || !measure.files().isEmpty())) {
                 throw new OperationRefusedException("the result has " + digest.size()
-                        + " bytes, and a graph of cluster version 2 allows 2 GiB; split it across several tasks, or run"
-                        + " \"akkord upgrade\" and submit the graph again with this release");
+                        + " bytes, and a graph that release 0.2 has stored allows 2 GiB; split it across several tasks, or submit a new graph");
             }
             return new Encoded(value, digest.size(), digest.crc32c(), place, NOT_INLINE, measure.files());
         }

@@ -85,10 +85,6 @@ public abstract class WorkerEffects implements WorkerPort, GatedTasks.Host {
                 .orElse(List.of());
     }
 
-    @Override
-    public void useVersion(String graph, int version) {
-        worker.bodies(graph).ifPresent(bodies -> bodies.useVersion(version));
-    }
 
     @Override
     public Map<String, String> storeWaits() {

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -103,15 +102,6 @@ class OverloadTest {
         assertFailed(sent, "the limit");
     }
 
-    @Test
-    void aClusterOfVersionThreeTakesAWeightButNoPool() {
-        SharingDefaults defaults = new SharingDefaults(client, () -> false);
-        GraphOptions weighted = GraphOptions.DEFAULT.withWeight(2);
-        assertThat(defaults.termsOf(new GraphId("stream.s.0000000002"), weighted, false))
-                .isEqualTo(new SubmissionTerms(weighted, Optional.empty()));
-        assertThatThrownBy(() -> defaults.termsOf(new GraphId("g"), weighted.withPool("reports"), false))
-                .hasMessageContaining("akkord upgrade");
-    }
 
     private static final class Time implements ClientRuntime {
         private record Due(long nanos, Runnable action) {}
@@ -178,9 +168,9 @@ class OverloadTest {
         }
 
         @Override
-        public CompletionStage<Integer> askVersion(int wanted) {
+        public CompletionStage<?> probe() {
             return isAlive
-                    ? CompletableFuture.completedFuture(3)
+                    ? CompletableFuture.completedFuture(true)
                     : CompletableFuture.failedFuture(new TimeoutException());
         }
 
@@ -220,10 +210,6 @@ class OverloadTest {
             return false;
         }
 
-        @Override
-        public OptionalInt ownVersion() {
-            return OptionalInt.empty();
-        }
 
         @Override
         public String describe() {

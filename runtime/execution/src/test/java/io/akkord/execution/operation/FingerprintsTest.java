@@ -11,7 +11,6 @@ import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.value.ValueCodec;
@@ -111,14 +110,20 @@ class FingerprintsTest {
 
     private record Build(FailingLoader loader, ValueCodec codec, OperationResolver resolver) {
 
+        /** Returns the operation with the kind of fingerprint that a release has stored. */
         OperationSpec spec(String operation, int version) throws ReflectiveOperationException {
-            Operation function =
-                    (Operation) loader.loadClass("Shop").getMethod(operation).invoke(null);
-            return new OperationEncoder(codec, ProgramCode.NONE, () -> version).operation(function, Task.Kind.CALL);
+            OperationSpec spec = spec(operation);
+            Class<?> shop = loader.loadClass("Shop");
+            return switch (version) {
+                case 2 -> spec.withFingerprint(Fingerprints.of(shop));
+                case 3 -> spec.withFingerprint(Fingerprints.ofCode(shop, spec, Fingerprints.Form.EXACT));
+                default -> spec;
+            };
         }
 
         OperationSpec spec(String operation) throws ReflectiveOperationException {
-            return spec(operation, ClusterVersion.NEWEST);
+            Operation function = (Operation) loader.loadClass("Shop").getMethod(operation).invoke(null);
+return new OperationEncoder(codec).operation(function, Task.Kind.CALL);
         }
     }
 

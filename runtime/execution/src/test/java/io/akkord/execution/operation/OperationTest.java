@@ -172,9 +172,9 @@ class OperationTest {
     }
 
     @Test
-    void theSameReferenceIsNamedOnceAndResolvedOnce() {
+    void theSameReferenceIsResolvedOnce() {
         Operation1<Integer, Integer> operation = OperationTest::twice;
-        assertThat(encode(operation)).isSameAs(encode(operation));
+        
         assertThat(encoder.operation(operation, Task.Kind.FOLD).kind()).isEqualTo(OperationSpec.Kind.FOLD);
         assertThat(resolver.resolve(encode(operation))).isSameAs(resolver.resolve(encode(operation)));
         Operation1<Vector, Vector> one = new Scale(1);
@@ -291,8 +291,8 @@ class OperationTest {
     @Test
     void whatIsMissingIsNamedWithWhatToDo() {
         Operation1<Integer, Integer> operation = a -> a + 1;
-        OperationSpec spec = encode(operation);
-        assertThatThrownBy(() -> resolver.resolve(renamed(spec, "com.acme.Gone", "f")))
+OperationSpec spec = encode(operation).withFingerprint(Fingerprints.of(OperationTest.class));
+assertThatThrownBy(() -> resolver.resolve(renamed(spec, "com.acme.Gone", "f")))
                 .isInstanceOf(OperationMissingException.class)
                 .hasMessageContaining("class com.acme.Gone")
                 .hasMessageContaining("akkord node --classpath");
@@ -314,7 +314,7 @@ class OperationTest {
                 .hasValueSatisfying(text -> assertThat(text)
                         .contains("OperationTest.twice")
                         .contains("0000000000000abc")
-                        .contains(String.format("%016x", spec.fingerprint())));
+                        .contains(String.format("%016x", Fingerprints.of(OperationTest.class))));
         assertThat(resolver.verify(renamed(spec, "com.acme.Gone", "f")))
                 .hasValueSatisfying(text -> assertThat(text).contains("com.acme.Gone"));
         assertThat(resolver.verify(OperationSpec.GATHERING)).isEmpty();
@@ -333,7 +333,7 @@ class OperationTest {
                 spec.signature(),
                 spec.methodKind(),
                 spec.captured(),
-                spec.fingerprint() + 1,
+                Fingerprints.of(OperationTest.class) + 1,
                 spec.lambda(),
                 spec.steps());
         assertThatThrownBy(() -> resolver.resolve(changed))

@@ -235,7 +235,7 @@ class LibraryValuesTest {
         for (Object value : List.of(new Basket(ImmutableList.of("a")), Range.atLeast(3), Red$.MODULE$)) {
             assertThat(released.decode(released.encode(value))).isEqualTo(value);
         }
-        assertThatThrownBy(() -> released.encode(Option.empty())).hasMessageContaining("akkord upgrade");
+        assertThatThrownBy(() -> released.encode(Option.empty())).hasMessageContaining("submit a new graph");
     }
 
     @Test
@@ -245,7 +245,7 @@ class LibraryValuesTest {
         assertThat(shared.encode(ImmutableList.of("a"))).isEqualTo(released.encode(List.of("a")));
         assertThat(all()).allMatch(value -> value.equals(shared.decode(shared.encode(value))));
         assertThatThrownBy(() -> codec.forSharedValues(() -> 3).encode(Option.empty()))
-                .hasMessageContaining("akkord upgrade");
+                .hasMessageContaining("submit a new graph");
     }
 
     @Test

@@ -128,6 +128,6 @@ class TypeCodecTest {
     @Test
     void anOlderGraphGetsNoNewFormat() {
         assertThatThrownBy(() -> codec(Formats.class.getName()).forCluster(3).encode(format("yyyy")))
-                .hasMessageContaining("akkord upgrade");
+                .hasMessageContaining("submit a new graph");
     }
 }

@@ -10,7 +10,6 @@ import io.akkord.core.catalogue.Catalogue;
 import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.core.catalogue.CatalogueHost;
 import io.akkord.core.catalogue.CatalogueState;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.name.RestingGraph;
 import io.akkord.core.protocol.CatalogueCommand;
@@ -28,7 +27,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
-/** Hosts the production {@link Catalogue}. At the oldest cluster version it has no index, and relies on its own history. */
+/** Hosts the production {@link Catalogue}.  */
 final class SimCatalogue implements CatalogueHost {
     private final SimCluster cluster;
     private final Timers timers;
@@ -45,7 +44,7 @@ final class SimCatalogue implements CatalogueHost {
     }
 
     void start() {
-        if (cluster.version() > ClusterVersion.OLDEST) {
+        
             List<String> open = new ArrayList<>();
             Map<String, CatalogueState.Closed> ended = new LinkedHashMap<>();
             cluster.graphs()
@@ -63,7 +62,6 @@ final class SimCatalogue implements CatalogueHost {
                 }
             }
             catalogue.load(open, ended);
-        }
         catalogue.start();
     }
 

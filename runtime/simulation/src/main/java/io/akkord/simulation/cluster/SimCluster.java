@@ -144,10 +144,6 @@ public final class SimCluster {
         return plan.isExact() ? exact : dice.nanos(mean);
     }
 
-    /** Returns the cluster's version at present. */
-    int version() {
-        return plan.versionAt(time.now());
-    }
 
     /** Sets the pools and quotas of the coordinators that start from now on. */
     public void configure(Pools configured, Users listed) {

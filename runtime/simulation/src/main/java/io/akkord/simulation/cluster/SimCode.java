@@ -1,5 +1,6 @@
 package io.akkord.simulation.cluster;
 
+import java.util.Map;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.graph.OperationSpec;
@@ -109,8 +110,9 @@ final class SimCode {
     private void acceptIfAsked(ClientReply reply) {
         if (reply instanceof ClientReply.Status told
                 && told.status().message().orElse("").contains(WORD)) {
+long request = world.time().now();
             world.time()
-                    .after(0, () -> world.requests().ask(client -> new GraphCommand.AcceptChanged("somebody", client)));
+                    .after(0, () -> world.requests().ask(client -> new GraphCommand.AcceptCode(request, Map.of(), "somebody", client)));
         }
     }
 

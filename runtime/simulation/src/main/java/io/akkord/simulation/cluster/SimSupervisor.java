@@ -232,10 +232,6 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
         return storage;
     }
 
-    @Override
-    public int clusterVersion() {
-        return world.cluster().version();
-    }
 
     @Override
     public Recipient<GraphCommand> self() {

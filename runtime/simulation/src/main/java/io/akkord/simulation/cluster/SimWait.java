@@ -1,6 +1,6 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.message.Deviation;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.TaskRow;
@@ -32,7 +32,7 @@ record SimWait(long number, int calls, Tasks.@Nullable Manner manner, SimReplay 
             if (manner == Tasks.Manner.ABANDONED && row.attempt() > 1) {
                 continue;
             }
-            ToSupervisor message = replay.call(calls.get(made).tasks(), made);
+            ToSupervisor message = replay.call(calls.get(made).tasks());
             if (message instanceof ToSupervisor.Diverged report) {
                 return new BodyWait(report.question(), report, new SimWait(number, made, null, replay), 0);
             }
@@ -46,7 +46,7 @@ record SimWait(long number, int calls, Tasks.@Nullable Manner manner, SimReplay 
                 return new BodyWait(called.call(), called, new SimWait(number, made + 1, manner, replay), 0);
             }
         }
-        return replay.end()
+        return replay.end(Deviation.RETURNS)
                 .map(report ->
                         new BodyWait(report.question(), report, new SimWait(number, calls.size(), null, replay), 0))
                 .orElse(null);
@@ -54,9 +54,7 @@ record SimWait(long number, int calls, Tasks.@Nullable Manner manner, SimReplay 
 
     private static void limit(World world, SimWorker worker, TaskRow row, ToSupervisor.Called called) {
         long limit = world.dice().nanos(world.dice().oneOf(SimRandom.MICRO, 20 * SimRandom.MILLI, SimRandom.SECOND));
-        if (!ClusterFeature.CHECKED_REPLAY.isIn(row.version)) {
-            worker.hostAfter(limit, () -> worker.core().tells(row, new ToSupervisor.Withdrawn(called)));
-        } else if (limit < SimRandom.MILLI) {
+         if (limit < SimRandom.MILLI) {
             worker.core().tells(row, new ToSupervisor.Withdrawn(called));
         } else {
             worker.core().tells(row, new ToSupervisor.Limited(called, limit / SimRandom.MILLI));

@@ -3,7 +3,6 @@ package io.akkord.simulation.scenario;
 import io.akkord.api.GraphOptions;
 import io.akkord.core.access.Users;
 import io.akkord.core.allocation.Pools;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.space.CompactionRule;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.host.IdleSupervisorRetention;
@@ -139,14 +138,6 @@ public record Plan(
         return checksAll() && pace == Pace.LIVELY && seed % 7 == 3;
     }
 
-    /**
-     * The cluster's version at a time. Every eighth schedule stays at the oldest, and another eighth is raised while the graph runs; the
-     * seeds of workflows are never among these.
-     */
-    public int versionAt(long nanos) {
-        boolean isOld = seed % 8 == 5 || (seed % 8 == 7 && nanos < faultsUntil / (4 + seed % 61));
-        return isOld && pace == Pace.LIVELY ? ClusterVersion.OLDEST : ClusterVersion.NEWEST;
-    }
 
     public boolean isExact() {
         return pace == Pace.EXACT;

@@ -4,7 +4,6 @@ import io.akkord.api.Durability;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Ordering;
 import io.akkord.api.ShardingStrategy;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.scenario.Plan.Weather;
@@ -94,7 +93,7 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
         return new Scenario(plan, shape, tasks, calls ? CALLED : segments, traits, deadly);
     }
 
-    /** Three tenths of the seeds, and none whose cluster has the oldest version, where a cancelled wait may lose its signal. */
+    /** Three tenths of the seeds. */
     private static boolean isWorkflow(long seed, FaultSet faults) {
         return faults.hasAll()
                 && seed % 8 != 5
@@ -107,10 +106,10 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
         return diceOf(plan.seed(), 0x9A275L).chance(0.3);
     }
 
-    /** Whether tasks read exchanges, which needs the newest version of the cluster. */
+    /** Whether tasks read exchanges. */
     boolean hasExchanges() {
         return hasParts()
-                && plan.versionAt(0) == ClusterVersion.NEWEST
+                
                 && diceOf(plan.seed(), 0xE8C4AL).chance(0.7);
     }
 

@@ -1,6 +1,5 @@
 package io.akkord.simulation.workflow;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.message.CallFailure;
 import io.akkord.core.message.Deviation;
@@ -96,7 +95,7 @@ final class SimMethod implements BodyWait.Suspended {
         if (next != null) {
             return call(next, tell);
         }
-        return replay.end().map(this::asking).orElseGet(this::end);
+        return replay.end(thrown == null ? Deviation.RETURNS : Deviation.THROWS).map(this::asking).orElseGet(this::end);
     }
 
     /** The first try of a method with a retry policy fails at its end. */
@@ -118,7 +117,7 @@ final class SimMethod implements BodyWait.Suspended {
                 ? replay.drawn(path)
                         .orElseGet(() -> drawn.computeIfAbsent(path, any -> (long) dice.between(2, 1 << 30)))
                 : 0;
-        ToSupervisor message = replay.call(statement.call().apply(value), done);
+        ToSupervisor message = replay.call(statement.call().apply(value));
         if (message instanceof ToSupervisor.Diverged report) {
             return asking(report);
         }
@@ -141,10 +140,7 @@ final class SimMethod implements BodyWait.Suspended {
 
     private Ending asking(ToSupervisor.Diverged report) {
         rules.diverges(report);
-        Deviation how = report.shape() != 0 ? Deviation.ACTS : thrown == null ? Deviation.RETURNS : Deviation.THROWS;
-        ToSupervisor question =
-                ClusterFeature.CALL_HEADERS.isIn(row.version) ? new ToSupervisor.Deviated(report, how) : report;
-        return Ending.waiting(new BodyWait(report.question(), question, this, 0));
+        return Ending.waiting(new BodyWait(report.question(), report, this, 0));
     }
 
     /** It has no thread. */

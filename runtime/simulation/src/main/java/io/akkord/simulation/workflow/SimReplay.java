@@ -1,6 +1,6 @@
 package io.akkord.simulation.workflow;
 
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.message.Deviation;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.message.EarlierCall;
 import io.akkord.core.message.ReplayCheck;
@@ -47,15 +47,9 @@ public final class SimReplay {
         unreported.set(0, earlier.size());
     }
 
-    /**
-     * What the body sends in order to make a call: the call itself, or first a report that the replay has left out others.
-     *
-     * @param position of the call in its script
-     */
-    public ToSupervisor call(byte[] call, int position) {
-        if (!ClusterFeature.CHECKED_REPLAY.isIn(row.version)) {
-            return new ToSupervisor.Called(new CallId(row.task(), 0, 0, position), row.attempt(), call);
-        }
+    /** What the body sends in order to make a call: the call itself, or first a report that the replay has left out others. */
+    public ToSupervisor call(byte[] call) {
+        
         int place = placeOf(call);
         if (place >= 0) {
             unmatched.clear(place);
@@ -66,7 +60,7 @@ public final class SimReplay {
         }
         if (mustAsk()) {
             boolean similar = tasks.shape(earlier.get(expected()).tasks()) == tasks.shape(call);
-            return question(similar ? OTHER_ARGUMENTS : "makes a new call", tasks.shape(call));
+            return question(similar ? OTHER_ARGUMENTS : "makes a new call", tasks.shape(call), Deviation.ACTS);
         }
         asked = false;
         reached = earlier.size() - 1;
@@ -74,8 +68,8 @@ public final class SimReplay {
     }
 
     /** The report that the body has to make before it ends; empty if it may end. */
-    public Optional<ToSupervisor.Diverged> end() {
-        return mustAsk() ? Optional.of(question("returns", 0)) : Optional.empty();
+    public Optional<ToSupervisor.Diverged> end(Deviation how) {
+        return mustAsk() ? Optional.of(question("returns", 0, how)) : Optional.empty();
     }
 
     /** The time or random number that an earlier try has recorded for a step. */
@@ -128,7 +122,7 @@ public final class SimReplay {
         return !asked && !unreported.isEmpty() && check != ReplayCheck.NEVER;
     }
 
-    private ToSupervisor.Diverged question(String instead, long shape) {
+    private ToSupervisor.Diverged question(String instead, long shape, Deviation how) {
         List<CallId> skipped = IntStream.concat(IntStream.of(expected()), unreported.stream())
                 .distinct()
                 .mapToObj(place -> earlier.get(place).id())
@@ -137,7 +131,7 @@ public final class SimReplay {
         if (check == ReplayCheck.ONCE) {
             unreported.clear();
         }
-        return new ToSupervisor.Diverged(nextId(), row.attempt(), skipped, instead, shape);
+        return new ToSupervisor.Diverged(nextId(), row.attempt(), skipped, instead, shape, how);
     }
 
     private CallId nextId() {

@@ -5,7 +5,6 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.CallTable;
-import io.akkord.core.message.Deviation;
 import io.akkord.core.message.EarlierCall;
 import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
@@ -15,7 +14,6 @@ import io.akkord.execution.call.OwnGraph;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +22,11 @@ record RecordedAnswers(GraphId id, CallTable calls, ValueCodec codec, Function<C
         implements OwnGraph {
 
     @Override
-    public Optional<CallHistory> history(int task) {
+    public CallHistory history(int task) {
         List<EarlierCall> earlier = calls.by(task)
                 .mapToObj(call -> new EarlierCall(calls.id(call), calls.segment(call), new long[0]))
                 .toList();
-        return Optional.of(new CallHistory(task, Integer.MAX_VALUE, earlier, ReplayCheck.NEVER, codec));
+        return new CallHistory(task, Integer.MAX_VALUE, earlier, ReplayCheck.NEVER, codec);
     }
 
     @Override
@@ -37,7 +35,7 @@ record RecordedAnswers(GraphId id, CallTable calls, ValueCodec codec, Function<C
     }
 
     @Override
-    public void check(ToSupervisor.Diverged report, Deviation how) {}
+    public void check(ToSupervisor.Diverged report) {}
 
     @Override
     public @Nullable Object answer(Call call) {

@@ -50,7 +50,7 @@ public record StreamDetails(
         try {
             return of((Map<?, ?>) Results.await(session.attach(round.id()).result(OUTPUT)));
         } catch (GraphNotFoundException noSuchOutput) {
-            // A round of cluster version 2 has none. If the round itself is gone, this throws again.
+            // A round of release 0.2 has none. If the round itself is gone, this throws again.
             Results.await(session.attach(round.id()).status());
             return NONE;
         }

@@ -42,7 +42,7 @@ public final class GraphCompiler {
         this.encoder = encoder;
         this.options = options;
         this.operations = new OperationTable(encoder);
-        this.taskOptions = new OptionsTable(encoder::clusterVersion);
+        this.taskOptions = new OptionsTable();
     }
 
     /**

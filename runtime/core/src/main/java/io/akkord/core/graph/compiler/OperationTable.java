@@ -1,10 +1,8 @@
 package io.akkord.core.graph.compiler;
 
-import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Operation;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Choice;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.ExchangeProducers;
 import io.akkord.api.internal.FirstParts;
 import io.akkord.core.graph.OperationSpec;
@@ -74,9 +72,7 @@ final class OperationTable {
     }
 
     private int rowOf(Task<?> task, Choice choice) {
-        if (!ClusterFeature.CHOICES.isIn(encoder.clusterVersion())) {
-            throw new GraphRejectedException(ClusterFeature.CHOICES.refusal());
-        }
+        
         OperationSpec.Kind kind = OperationSpec.Kind.valueOf(choice.name());
         return intern(task.operation()
                 .map(handler -> encoder.operation(handler, Task.Kind.GROW).withKind(kind))
@@ -84,9 +80,7 @@ final class OperationTable {
     }
 
     private int rowOfGrowingFromParts(Task<?> task) {
-        if (!ClusterFeature.GROWTH_FROM_PARTS.isIn(encoder.clusterVersion())) {
-            throw new GraphRejectedException(ClusterFeature.GROWTH_FROM_PARTS.refusal());
-        }
+        
         return intern(encoder.operation(task.operation().orElseThrow(), Task.Kind.GROW)
                 .withKind(OperationSpec.Kind.GROW_FROM_PARTS));
     }

@@ -1,15 +1,12 @@
 package io.akkord.core.graph.compiler;
 
-import io.akkord.api.GraphRejectedException;
 import io.akkord.api.TaskOptions;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.TableCodec;
 import io.akkord.core.packed.PackedWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntSupplier;
 
 /** The distinct options of one graph's tasks. Nearly all tasks have those of the task before, which is tried first. */
 final class OptionsTable {
@@ -19,12 +16,8 @@ final class OptionsTable {
 
     private final List<TaskOptions> rows = new ArrayList<>();
     private final ContentIndex contents = new ContentIndex();
-    private final IntSupplier clusterVersion;
     private int last;
 
-    OptionsTable(IntSupplier clusterVersion) {
-        this.clusterVersion = clusterVersion;
-    }
 
     int rowOf(TaskOptions options) {
         if (rows.isEmpty()) {
@@ -36,9 +29,7 @@ final class OptionsTable {
     }
 
     private int add(TaskOptions options) {
-        if (options.slots() > 1 && !ClusterFeature.ALLOCATION.isIn(clusterVersion.getAsInt())) {
-            throw new GraphRejectedException(ClusterFeature.ALLOCATION.refusal("a task with several slots"));
-        }
+        
         rows.add(options);
         PackedWriter out = new PackedWriter();
         TableCodec.write(out, options);

@@ -32,7 +32,7 @@ final class Supersessions {
         }
         if (keepsExchanges == null) {
 
-            keepsExchanges = ClusterFeature.EXCHANGES.isIn(Math.min(encoder.graphVersion(), encoder.clusterVersion()));
+            keepsExchanges = ClusterFeature.EXCHANGES.isIn(encoder.graphVersion());
         }
         return keepsExchanges;
     }

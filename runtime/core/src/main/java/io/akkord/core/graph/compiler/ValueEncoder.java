@@ -39,12 +39,8 @@ public interface ValueEncoder {
         return false;
     }
 
-    /** The {@link ClusterVersion} whose formats may be used. */
-    default int clusterVersion() {
-        return ClusterVersion.NEWEST;
-    }
 
-    /** Returns the version that the client and the cluster agreed on when the graph began. It selects the variants of tasks. */
+    /** Returns the version in which the graph was submitted. It selects the variants of tasks. */
     default int graphVersion() {
         return ClusterVersion.NEWEST;
     }

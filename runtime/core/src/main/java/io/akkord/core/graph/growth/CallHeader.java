@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * What a call says beside its tasks. It is stored in front of the call's segment, and is no part of the call's identity. Calls from
- * before {@link io.akkord.api.internal.ClusterFeature#CALL_HEADERS} have none.
+ * before release 0.4 have none.
  *
  * @param position how far the body had come when it made the call
  * @param reuses the tasks of this call whose {@code Task} objects an earlier call has used

@@ -1,6 +1,5 @@
 package io.akkord.core.graph.growth;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.packed.PackedReader;
@@ -22,7 +21,6 @@ public final class Growth {
     /** A growth or a call travels and is journaled as a whole. This leaves room for three arguments of 16 MiB. */
     private static final int MOST_BYTES = 64 << 20;
 
-    private static final int MOST_BYTES_OF_OLD_CLUSTERS = 256 << 10;
 
     /** The name of the output of what a body submits. That of what it computes, or returns, is empty. */
     public static final String SUBMITTED = "submitted";
@@ -38,13 +36,8 @@ public final class Growth {
     private Growth() {}
 
     /** Says by how much encoded tasks exceed what a task can add at once; empty if they fit. */
-    public static Optional<String> excess(byte[] tasks, int clusterVersion) {
-        boolean isLarge = ClusterFeature.LARGE_CALLS.isIn(clusterVersion);
-        int most = isLarge ? MOST_BYTES : MOST_BYTES_OF_OLD_CLUSTERS;
-        return tasks.length <= most
-                ? Optional.empty()
-                : Optional.of("take " + tasks.length + " bytes with their arguments, and at most " + most
-                        + " can be added at once" + (isLarge ? "" : " until you run \"akkord upgrade\""));
+    public static Optional<String> excess(byte[] tasks) {
+return tasks.length <= MOST_BYTES ? Optional.empty() : Optional.of("take " + tasks.length + " bytes with their arguments, and at most " + MOST_BYTES + " can be added at once");
     }
 
     /** Encodes an array of bytes as {@code ValueCodec} does. */
@@ -61,7 +54,7 @@ public final class Growth {
         return in.bytes();
     }
 
-    /** Compresses an encoded segment. Only kinds of tasks that no earlier release knows may return this form. */
+    /** Compresses an encoded segment.  */
     public static byte[] compressed(byte[] segment) {
         try (InputStream in = new DeflaterInputStream(new ByteArrayInputStream(segment))) {
             return segment.length > MOST_INFLATED_BYTES ? segment : in.readAllBytes();

@@ -2,7 +2,6 @@ package io.akkord.core.supervisor.balance;
 
 import io.akkord.api.TaskOptions;
 import io.akkord.api.internal.Affinity;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.load.Footprint;
 import io.akkord.core.load.Offer;
@@ -172,10 +171,10 @@ public final class Balancer {
     }
 
     /** Ends a decision by answering the offers and publishing the graph's load. */
-    public void advance(long nowNanos, boolean wantsMoves, boolean recalls) {
+    public void advance(long nowNanos, boolean mayMove, boolean recalls) {
         isRecalling = recalls;
         justYielded.clear();
-        boolean mayMove = wantsMoves && recorder.supports(ClusterFeature.LOAD_REPORTS);
+        
         stalled.advance(nowNanos);
         expire(nowNanos);
         for (Offer offer : offers.take()) {

@@ -4,7 +4,6 @@ import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.CallFailure;
-import io.akkord.core.message.Deviation;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.decision.Recorder;
@@ -45,7 +44,6 @@ public final class BodyCalls {
     private final SagaSteps sagas;
     private final SleepingWorkflows sleepers;
     private final WorkflowResets resets;
-    private boolean renumbered;
 
     public BodyCalls(
             GraphView state,
@@ -126,9 +124,9 @@ public final class BodyCalls {
         entered(session, limited.called()).ifPresent(call -> limits.set(call, wallMillis + limited.limitMillis()));
     }
 
-    public void diverged(WorkerSession session, ToSupervisor.Diverged report, Optional<Deviation> how) {
+    public void diverged(WorkerSession session, ToSupervisor.Diverged report) {
         if (isPresent(session, report.question(), report.attempt())) {
-            divergences.reported(session, report, how);
+            divergences.reported(session, report);
         }
     }
 
@@ -178,7 +176,6 @@ public final class BodyCalls {
     private OptionalInt entered(WorkerSession session, ToSupervisor.Called called) {
         return isPresent(session, called.call(), called.attempt())
                         && enter(session, called).isEmpty()
-                        && !renumbered
                 ? OptionalInt.of(state.calls().find(called.call()))
                 : OptionalInt.empty();
     }
@@ -194,10 +191,7 @@ public final class BodyCalls {
             resume(known);
             return Optional.empty();
         }
-        if (state.hasLostEvents()) {
-            renumbered = true;
-            return Optional.empty();
-        }
+        
         int task = called.call().task();
         if (state.tasks().isRecorded(task)) {
             return Optional.of(
@@ -242,10 +236,6 @@ public final class BodyCalls {
         }
     }
 
-    /** Whether a body waits for tasks that cannot be numbered: the journal has lost which numbers were given before. */
-    public boolean wouldRenumber() {
-        return renumbered;
-    }
 
     /** A call or its caller may have ended. The try that has ended a task had all its answers: what is open is of other tries. */
     public void advance(int call) {

@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.calls;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.CallTable;
@@ -190,7 +189,7 @@ final class CallOutcomes {
         boolean interrupts = state.cleanUps().isUntold(task) && !state.calls().is(call, CallHeader.Role.SHIELDED);
         if ((hasNoValue ? state.calls().awaitedLastBy(task) != call : !interrupts)
                 || (answer >= 0 && state.tasks().isRecorded(answer))
-                || !recorder.supports(ClusterFeature.CLEAN_UP)) {
+                ) {
             return true;
         }
         cleanUps.dropCall(call);

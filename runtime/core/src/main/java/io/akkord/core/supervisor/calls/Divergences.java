@@ -65,15 +65,15 @@ public final class Divergences {
         this.binding = new BindingCalls(state, RecordedProgress.effects(state));
     }
 
-    /** @param how empty if the worker's version does not say it */
-    void reported(WorkerSession session, ToSupervisor.Diverged report, Optional<Deviation> how) {
+    
+    void reported(WorkerSession session, ToSupervisor.Diverged report) {
         int task = report.question().task();
         int[] named = report.skipped().stream()
                 .mapToInt(state.calls()::find)
                 .filter(call -> call != CallTable.NONE)
                 .toArray();
-        boolean skips = how.map(Deviation::skips).orElse(true);
-        Optional<Stop> stop = skips ? ofSkipped(report, named, how) : ofOrder(report, named, how.orElseThrow());
+        boolean skips = report.how().skips();
+        Optional<Stop> stop = skips ? ofSkipped(report, named) : ofOrder(report, named);
         boolean isPermitted = permitted.remove(task, report.shape());
         if (stop.isPresent() && !isPermitted) {
             stop(session, report, stop.get());
@@ -83,7 +83,7 @@ public final class Divergences {
         outcomes.send(session, ToWorker.Answer.of(report.question(), CallFailure.CANCELLED));
     }
 
-    private Optional<Stop> ofSkipped(ToSupervisor.Diverged report, int[] skipped, Optional<Deviation> how) {
+    private Optional<Stop> ofSkipped(ToSupervisor.Diverged report, int[] skipped) {
         Optional<Integer> withEffect =
                 Arrays.stream(skipped).filter(binding::isBinding).boxed().findFirst();
         List<Resolution> remedies = new ArrayList<>(report.shape() == 0 ? List.of() : List.of(Resolution.SAME_CALL));
@@ -92,10 +92,7 @@ public final class Divergences {
         }
         String reason = withEffect.isPresent() ? "which may have had an effect" : "at which the workflow was waiting";
         return withEffect
-                .or(() -> how.flatMap(known -> Arrays.stream(skipped)
-                        .filter(call -> binding.isBrokenWithout(call, known))
-                        .boxed()
-                        .findFirst()))
+                .or(() -> Arrays.stream(skipped).filter(call -> binding.isBrokenWithout(call, report.how())).boxed().findFirst())
                 .map(call -> new Stop(
                         skipped[0],
                         call,
@@ -104,7 +101,8 @@ public final class Divergences {
                         remedies));
     }
 
-    private Optional<Stop> ofOrder(ToSupervisor.Diverged report, int[] named, Deviation how) {
+    private Optional<Stop> ofOrder(ToSupervisor.Diverged report, int[] named) {
+Deviation how = report.how();
         List<Resolution> remedies = how == Deviation.SHIFTS
                 ? List.of(Resolution.SAME_CALL)
                 : List.of(Resolution.SAME_CALL, Resolution.ABANDON_CALL);

@@ -1,7 +1,5 @@
 package io.akkord.core.supervisor.decision;
 
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
@@ -29,7 +27,6 @@ public final class Recorder {
     private final WorkerSessions sessions;
     private final PeerAddresses peers;
     private @Nullable BranchOpening opening;
-    private int clusterVersion = ClusterVersion.OLDEST;
     private List<GraphEvent> events = new ArrayList<>();
     private List<Instruction> instructions = new ArrayList<>();
 
@@ -53,18 +50,8 @@ public final class Recorder {
         }
     }
 
-    public void raiseVersion(int version) {
-        clusterVersion = Math.max(clusterVersion, version);
-    }
 
-    /** The {@link ClusterVersion} whose facts and messages may be used. The graph may know of a raise before this node does. */
-    public int version() {
-        return Math.max(clusterVersion, state.version());
-    }
 
-    public boolean supports(ClusterFeature feature) {
-        return feature.isIn(version());
-    }
 
     /** Begins a fact whose rows are applied one by one while they are decided. */
     public void begin() {
@@ -136,7 +123,7 @@ public final class Recorder {
             sessions.open(session);
             instruct(new Instruction.OpenLink(session.worker, session.info));
             ToWorker.OpenGraph open = new ToWorker.OpenGraph(
-                    session.worker, state.options().ordering(), state.options().weight(), session.anew, state.life());
+                    session.worker, state.options().ordering(), state.options().weight(), session.anew, state.life(), state.submittedMillis());
             Timeline timeline = state.timeline();
             if (!timeline.hasBranched()) {
                 instruct(new Instruction.Send(session.worker, open));
@@ -160,7 +147,7 @@ public final class Recorder {
         if (session.mayRetry
                 && !session.reportsRetries
                 && sessions.all().size() > 1
-                && supports(ClusterFeature.WORKER_HEALTH)) {
+                ) {
             session.reportsRetries = true;
             send(session.worker, new ToWorker.ReportRetries());
         }

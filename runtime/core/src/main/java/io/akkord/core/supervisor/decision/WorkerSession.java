@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.decision;
 
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.load.Load;
 import io.akkord.core.message.ToSupervisor;
@@ -94,8 +93,6 @@ public final class WorkerSession {
     @Nullable
     public DrainProgress drain;
 
-    /** The {@link ClusterVersion} that it was told to use. */
-    public int version = ClusterVersion.OLDEST;
 
     /** The exchanges that it knows, as they were last defined to it. */
     public SortedMap<Integer, ToWorker.DefineExchange> exchanges = Collections.emptySortedMap();

@@ -2,7 +2,6 @@ package io.akkord.core.supervisor.dispatch;
 
 import io.akkord.api.Durability;
 import io.akkord.api.TaskOptions;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.collection.ByteList;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.OperationSpec;
@@ -105,7 +104,7 @@ final class DispatchBatch {
         columns.runnersUp.add(clamped(choice.runnerUp));
         DispatchColumns message = columns.message(worker);
         message.add(state, task, rank, flags(task));
-        if (attempt > 1 && recorder.supports(ClusterFeature.CHECKED_REPLAY)) {
+        if (attempt > 1 ) {
             TaskHistory.of(state, task).ifPresent(message.earlierTries::add);
         }
         if (reason != GraphEvent.TasksDispatched.REASON_FIRST) {
@@ -174,7 +173,7 @@ final class DispatchBatch {
         columns.moves.send(recorder);
     }
 
-    /** Sends the rows of the tables that the worker does not have yet, and the version if it is news. */
+    /** Sends the rows of the tables that the worker does not have yet. */
     private void define(int worker) {
         WorkerSession session = Objects.requireNonNull(sessions.get(worker));
         int operations = state.graph().operationCount();
@@ -196,10 +195,7 @@ final class DispatchBatch {
             recorder.send(worker, new ToWorker.DefineOptions(session.definedOptions, rows));
             session.definedOptions = options;
         }
-        if (session.version < recorder.version()) {
-            session.version = recorder.version();
-            recorder.send(worker, new ToWorker.UseVersion(session.version, state.submittedMillis()));
-        }
+        
         recorder.askForRetries(session);
     }
 }

@@ -3,7 +3,6 @@ package io.akkord.core.supervisor.dispatch;
 import io.akkord.core.allocation.SlotGrant;
 import io.akkord.core.placement.Placement;
 import io.akkord.core.placement.Placements;
-import io.akkord.core.quota.SlotShare;
 import io.akkord.core.supervisor.balance.Balancer;
 import io.akkord.core.supervisor.decision.AllGates;
 import io.akkord.core.supervisor.decision.EffectInputs;
@@ -51,7 +50,6 @@ public final class Dispatcher {
     private final RemainingWork remaining;
     private final Placement.Choice choice = new Placement.Choice();
     private final GrantedSlots slots;
-    private final SlotShare share = new SlotShare();
     private @Nullable DispatchPolicy policy;
     private @Nullable Placement placement;
     private long now;
@@ -94,7 +92,7 @@ public final class Dispatcher {
     }
 
     public void dispatch(long nowNanos) {
-        share.begin(0);
+        
         if (!state.isSubmitted()
                 || state.isEnded()
                 || state.unfinished() + state.counts().queued() == 0) {
@@ -109,9 +107,7 @@ public final class Dispatcher {
         if (!slots.areNeeded() || plan.ledger.hasSteps()) {
             balancer.neighbours().look(nowNanos, plan.candidates::touch);
         }
-        if (share.isLimited()) {
-            share.begin(plan.ledger.ready());
-        }
+        
         slots.dispatching();
         if (plan.candidates.count() == 0) {
             if (slots.areNeeded()) {
@@ -164,7 +160,7 @@ public final class Dispatcher {
 
     /** Stands for {@link #dispatch} while the graph is paused: it claims no further slots, and no task waits in vain for a worker. */
     public void pause(long nowNanos) {
-        share.begin(policy == null ? 0 : policy.ledger.ready());
+        
         unplaceable.restart(nowNanos);
     }
 
@@ -191,9 +187,6 @@ public final class Dispatcher {
                                 && policy.candidates.dependsOnNeighbours()));
     }
 
-    public SlotShare share() {
-        return share;
-    }
 
     /** Fails what no worker may run, when it has waited long enough. */
     public void failUnsatisfiable(long nowNanos) {
@@ -209,12 +202,12 @@ public final class Dispatcher {
         plan.touch(worker);
     }
 
-    /** Gives a task that is under way to another worker too, if the graph's share of slots has room. */
+    /** Gives a task that is under way to another worker too, unless its slots are rationed. */
     void copy(int task, int worker, long score, long runnerUp) {
-        if (!share.hasRoom() || slots.areNeeded()) {
+        if ( slots.areNeeded()) {
             return;
         }
-        share.take();
+        
         choice.choose(-1, score, runnerUp);
         batch.add(task, worker, policy().ranks.rank(task), GraphEvent.TasksDispatched.REASON_SPECULATIVE, choice);
         batch.close();
@@ -232,7 +225,7 @@ public final class Dispatcher {
 
     /** Why some task waits although there are workers, if one does. */
     public Optional<String> waitsFor() {
-        return share.waitsFor().or(slots::waitsFor).or(gate::waitsFor);
+        return slots.waitsFor().or(gate::waitsFor);
     }
 
     /** Whether every task that is with a worker is known to wait there, as the body of a workflow does for its step. */
@@ -350,7 +343,7 @@ public final class Dispatcher {
     private void dispatchSteps(DispatchPolicy plan, int set) {
         for (int step = plan.steps.peek(set, true); step != DispatchOrder.NONE; step = plan.steps.peek(set, true)) {
             int best = plan.candidates.withFewestSteps(set);
-            if (best >= 0 && (!plan.candidates.takesStep(best) || share.holdsBack() || !slots.takeForStep())) {
+            if (best >= 0 && (!plan.candidates.takesStep(best)  || !slots.takeForStep())) {
                 return;
             }
             plan.steps.take(set, step);
@@ -371,12 +364,12 @@ public final class Dispatcher {
             fillFromSet(plan, set, credit);
         }
         while (plan.candidates.anyCredit()) {
-            int task = plan.order.peek(onlyReady(credit));
+            int task = plan.order.peek(credit == Credit.IDLE);
             if (task != DispatchOrder.NONE && !slots.covers(task, credit)) {
                 task = plan.order.peek(true);
             }
             if (task == DispatchOrder.NONE
-                    || share.holdsBack()
+                    
                     || (!slots.covers(task, credit) && isPlain(plan, task))) {
                 return;
             }
@@ -387,8 +380,8 @@ public final class Dispatcher {
 
     private void fillFromSet(DispatchPolicy plan, int set, Credit credit) {
         while (plan.candidates.hasCreditIn(set)) {
-            int task = plan.bySet.peek(set, onlyReady(credit));
-            if (task == DispatchOrder.NONE || !slots.covers(task, credit) || share.holdsBack()) {
+            int task = plan.bySet.peek(set, credit == Credit.IDLE);
+            if (task == DispatchOrder.NONE || !slots.covers(task, credit) ) {
                 return;
             }
             plan.bySet.take(set, task);
@@ -449,14 +442,11 @@ public final class Dispatcher {
     private void dispatchWaitingFor(DispatchPolicy plan, int candidate, Credit credit) {
         plan.candidates.look(credit);
         while (plan.candidates.hasCredit(candidate)) {
-            int task = plan.byWorker.peek(candidate, onlyReady(credit));
+            int task = plan.byWorker.peek(candidate, credit == Credit.IDLE);
             if (task == DispatchOrder.NONE || !slots.covers(task, credit)) {
                 return;
             }
-            if (share.holdsBack()) {
-                plan.candidates.wake(candidate);
-                return;
-            }
+            
             plan.byWorker.take(candidate, task);
             if (!mayGo(task)) {
                 plan.order.block(task);
@@ -467,9 +457,6 @@ public final class Dispatcher {
         }
     }
 
-    private boolean onlyReady(Credit credit) {
-        return credit == Credit.IDLE || share.isLimited();
-    }
 
     private Placement rule() {
         return Objects.requireNonNull(placement);
@@ -478,7 +465,7 @@ public final class Dispatcher {
     private void add(DispatchPolicy plan, int task, byte reason) {
         int worker = plan.candidates.worker(choice.candidate);
         slots.take(task, choice.candidate, plan.candidates.credit(), now);
-        share.take();
+        
         batch.add(task, worker, plan.ranks.rank(task), reason, choice);
     }
 }

@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.dispatch;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -36,9 +35,7 @@ public final class Stealing {
     /** Asks for half of what waits where most waits, if a slot idles that nothing else is there for. */
     void ask(LiveCandidates candidates) {
         // The idle slot may be one that the tasks avoid. They would come back, so only the balancer moves them.
-        if (recorder.supports(ClusterFeature.LOAD_REPORTS)
-                && (recorder.sessions().hasExclusions()
-                        || !state.retries().byTask().isEmpty())) {
+        if (recorder.sessions().hasExclusions() || !state.retries().byTask().isEmpty()) {
             return;
         }
         for (int questions = 0; questions < MOST_QUESTIONS && candidates.anyFreeSlot(); questions++) {

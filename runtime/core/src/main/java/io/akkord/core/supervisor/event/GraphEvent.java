@@ -383,7 +383,7 @@ public sealed interface GraphEvent {
      */
     record ScheduleSet(Schedule times, byte[] run, long wallMillis) implements GraphEvent {}
 
-    /** Before cluster version 4: the run of this wall time is to be submitted; earlier ones that were not never are. */
+    /** Before release 0.4: the run of this wall time is to be submitted; earlier ones that were not never are. */
     record RunDue(long dueMillis) implements GraphEvent {}
 
     /**

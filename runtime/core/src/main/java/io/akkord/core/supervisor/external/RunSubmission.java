@@ -4,7 +4,6 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Sharing;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.protocol.ClientReply;
@@ -37,7 +36,7 @@ final class RunSubmission extends CrossGraphRequest {
                 segment,
                 self,
                 Optional.of(graph.state().pool().orElse(""))
-                        .filter(any -> graph.scheduler().supports(ClusterFeature.ALLOCATION)));
+                        );
     }
 
     /** A run that exists with the schedule's former work refuses the present work, but it has started and is not dropped. */

@@ -41,10 +41,7 @@ final class ScheduleRequests implements Deadlines {
 
     /** Returns false for any other command. */
     boolean take(GraphCommand command) {
-        if (command instanceof GraphCommand.SetSchedule set) {
-            replies.acknowledgeUnless(
-                    set(() -> new Schedule(set.cron(), ZoneId.of(set.zone())), set.run()), set.replyTo());
-        } else if (command instanceof GraphCommand.SetScheduleWithPolicies set) {
+         if (command instanceof GraphCommand.SetSchedule set) {
             replies.acknowledgeUnless(set(() -> scheduleOf(set), set.run()), set.replyTo());
         } else if (command instanceof GraphCommand.TriggerRun run) {
             answer(run.replyTo(), requests -> requests.trigger(run.request(), run.by(), graph.wallMillis()));
@@ -59,7 +56,7 @@ final class ScheduleRequests implements Deadlines {
         return true;
     }
 
-    private static Schedule scheduleOf(GraphCommand.SetScheduleWithPolicies set) {
+    private static Schedule scheduleOf(GraphCommand.SetSchedule set) {
         Schedule schedule = new Schedule(set.cron(), ZoneId.of(set.zone())).withOverlap(set.overlap());
         return set.catchUpMillis() == 0 ? schedule : schedule.withCatchUp(Duration.ofMillis(set.catchUpMillis()));
     }

@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.futures;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.CallHeader;
@@ -149,8 +148,7 @@ public final class CleanUps {
 
     /** Whether a task is a declared workflow or a body that has had effects, so that it is told of its cancellation and not just stopped. */
     boolean mayCleanUp(int task) {
-        return recorder.supports(ClusterFeature.CLEAN_UP)
-                && !state.graph().options(task).effect()
+        return  !state.graph().options(task).effect()
                 && state.calls().lastBy(task) != CallTable.NONE
                 && (state.graph().operation(task).isWorkflow()
                         || state.calls()
@@ -182,15 +180,7 @@ public final class CleanUps {
 
     /** Makes the present try the last one, for those of these tasks that are effects under way. */
     void endRetries(int... tasks) {
-        if (recorder.supports(ClusterFeature.CLEAN_UP)) {
-            request(Arrays.stream(tasks)
-                    .filter(task -> task >= 0
-                            && isUnderWay(task)
-                            && !state.cleanUps().isUnwanted(task)
-                            && state.graph().options(task).effect()
-                            && (state.graph().options(task).retry().maxTries() > 1
-                                    || recorder.supports(ClusterFeature.CALL_HEADERS))));
-        }
+        request(Arrays.stream(tasks).filter(task -> task >= 0 && isUnderWay(task) && !state.cleanUps().isUnwanted(task) && state.graph().options(task).effect()));
     }
 
     /** Skips vertices, and nothing else. */
@@ -264,7 +254,7 @@ public final class CleanUps {
             int attempt = state.tasks().attempt(task);
             if (session != null
                     && session.adopted
-                    && recorder.supports(ClusterFeature.CALL_HEADERS)
+                    
                     && !Objects.equals(session.toldUnwanted.put(task, attempt), attempt)) {
                 recorder.send(session.worker, new ToWorker.Unwanted(task));
             }

@@ -1,7 +1,6 @@
 package io.akkord.core.supervisor.lifecycle;
 
 import io.akkord.api.StandingGraphs;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.Given;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
@@ -63,12 +62,9 @@ final class FurtherRuns {
                 .holdDispatchWhile(() -> hasEarlierFiles || endOfEntityRun().isPresent());
     }
 
-    private boolean isSupported() {
-        return graph.scheduler().supports(ClusterFeature.FURTHER_RUNS);
-    }
 
     private OptionalInt endOfEntityRun() {
-        return StandingGraphs.isEntity(graph.id().value()) && isSupported() ? entity.due() : OptionalInt.empty();
+        return StandingGraphs.isEntity(graph.id().value())  ? entity.due() : OptionalInt.empty();
     }
 
     /** Returns false for any other command. */
@@ -76,9 +72,7 @@ final class FurtherRuns {
         if (!(command instanceof GraphCommand.SignalWithStart request)) {
             return false;
         }
-        if (!isSupported()) {
-            refuse(request, ClusterFeature.FURTHER_RUNS.refusal());
-        } else if (state.isSubmitted() || state.isEnded()) {
+         if (state.isSubmitted() || state.isEnded()) {
             Optional<String> refusal = state.waits().hasReceived(request.id())
                     ? Optional.empty()
                     : state.waits()

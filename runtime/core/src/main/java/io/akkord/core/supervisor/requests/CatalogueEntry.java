@@ -56,9 +56,9 @@ public final class CatalogueEntry {
         this.usage = new UsageMeter(
                 id,
                 graph.state(),
-                scheduler.share(),
+                
                 host.settings().users(),
-                taken -> catalogue.tell(new CatalogueCommand.ReportUsage(taken, self)));
+                taken -> catalogue.tell(new CatalogueCommand.ReportUsage(taken)));
     }
 
     /** The entry stays if the previous run has not ended the graph. */
@@ -83,9 +83,7 @@ public final class CatalogueEntry {
 
     /** Tells the scheduler which slots the graph may use. */
     public void beforeDecision() {
-        if (claims.isInUse()) {
-            usage.leaveSlotsToAllocator();
-        }
+        
         usage.beforeDecision();
         claims.beforeDecision();
     }
@@ -118,9 +116,7 @@ public final class CatalogueEntry {
             waiting.clear();
         } else if (reply instanceof CatalogueReply.Allocated allocated) {
             claims.answered(allocated.allocation());
-        } else if (reply instanceof CatalogueReply.Granted granted) {
-            usage.given(granted.share());
-            graph.requestDecision();
+        
         } else {
             entered = true;
             acceptWaiting();

@@ -136,9 +136,7 @@ final class ClientChanges {
             answerOrHandOver(
                     scheduler.interventions().replaceCode(replace.hash(), replace.by(), graph.wallMillis()),
                     replace.replyTo());
-        } else if (command instanceof GraphCommand.AcceptChanged accept) {
-            answerAcceptance(
-                    scheduler.interventions().acceptChangedCode(accept.by(), graph.wallMillis()), accept.replyTo());
+        
         } else if (command instanceof GraphCommand.AcceptCode accept) {
             answerAcceptance(
                     resolutions.computeIfAbsent(

@@ -1,7 +1,6 @@
 package io.akkord.core.supervisor.requests;
 
 import io.akkord.api.Ordering;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.access.AdmissionPolicy;
 import io.akkord.core.access.Users;
 import io.akkord.core.allocation.Allocation;
@@ -74,8 +73,8 @@ public final class SlotClaims {
     }
 
     /** Whether the allocator is responsible for the graph's slots. */
-    boolean isInUse() {
-        return graph.host().workers().hasAllocator() && graph.scheduler().supports(ClusterFeature.ALLOCATION);
+    private boolean isInUse() {
+        return graph.host().workers().hasAllocator() ;
     }
 
     private boolean isRunning() {

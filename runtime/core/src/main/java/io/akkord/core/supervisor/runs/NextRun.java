@@ -52,7 +52,7 @@ public record NextRun(GraphSegment tasks, WaitTable signals, ExposedValues expos
         long retiredLife = Stragglers.mayExist(present) ? present.life() : 0;
         new Inheritance(present.inheritance().run() + 1, firstSubmission(present), retiredLife, firstStored, answers)
                 .writeTo(out);
-        signals.writeTo(out, WaitTable.Format.WITH_RUNS);
+        signals.writeTo(out);
         exposed.writeTo(out);
         return out.toBytes();
     }

@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.state;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Arrays;
@@ -37,7 +36,7 @@ final class EventAppliers {
         on(GraphEvent.EpochStarted.class, lifecycle::started);
         on(GraphEvent.GraphPart.class, segments::part);
         on(GraphEvent.GraphSubmitted.class, segments::submitted);
-        on(GraphEvent.WorkerSeen.class, this::see);
+        on(GraphEvent.WorkerSeen.class, truth.workers::seen);
         on(GraphEvent.WorkerAdopted.class, truth.workers::adopted);
         on(GraphEvent.TasksDispatched.class, rows::dispatched);
         on(GraphEvent.TasksCompleted.class, rows::completed);
@@ -51,15 +50,13 @@ final class EventAppliers {
         CompactionReplay compaction = new CompactionReplay(truth, segments);
 
         on(GraphEvent.EventsLost.class, lifecycle::lostEvents);
-        on(ClusterFeature.LOST_COMMITS, GraphEvent.TimelineEntered.class, lifecycle::entered);
+        on(GraphEvent.TimelineEntered.class, lifecycle::entered);
         on(GraphEvent.GraphPassivated.class, lifecycle::passivated);
         on(GraphEvent.GraphCancelled.class, lifecycle::cancelled);
         on(GraphEvent.GraphPruned.class, lifecycle::pruned);
-        on(ClusterFeature.FURTHER_RUNS, GraphEvent.RunBegan.class, lifecycle::runBegan);
-        on(ClusterFeature.FURTHER_RUNS, GraphEvent.RunInherited.class, lifecycle::inherited);
-        on(
-                ClusterFeature.FURTHER_RUNS,
-                GraphEvent.RunRequested.class,
+        on(GraphEvent.RunBegan.class, lifecycle::runBegan);
+        on(GraphEvent.RunInherited.class, lifecycle::inherited);
+        on(GraphEvent.RunRequested.class,
                 run -> truth.waits.requestRun(run.signal(), run.tasks()));
 
         on(GraphEvent.GraphExtended.class, segments::extended);
@@ -73,9 +70,7 @@ final class EventAppliers {
         on(GraphEvent.TaskCancelled.class, cancelled -> failures.cancel(cancelled, lineage));
         on(GraphEvent.TasksRevived.class, new RevivalApplier(truth, locations, lineage)::revived);
         on(GraphEvent.TasksRetracted.class, losses::retract);
-        on(
-                ClusterFeature.ALLOCATION,
-                GraphEvent.EffectsRecalled.class,
+        on(GraphEvent.EffectsRecalled.class,
                 recalled -> Arrays.stream(recalled.tasks()).forEach(truth.retries::recalled));
         on(GraphEvent.ResultsMissing.class, losses::miss);
         on(GraphEvent.ResultsAdopted.class, losses::adopt);
@@ -83,66 +78,44 @@ final class EventAppliers {
 
         on(GraphEvent.TimersSet.class, set -> truth.waits.setTimers(set.tasks(), set.dueMillis()));
         on(GraphEvent.SignalReceived.class, signal -> receive(signal, List.of()));
-        on(
-                ClusterFeature.TYPED_SIGNALS,
-                GraphEvent.TypedSignalReceived.class,
+        on(GraphEvent.TypedSignalReceived.class,
                 typed -> receive(typed.signal(), typed.types()));
-        on(
-                ClusterFeature.TYPED_SIGNALS,
-                GraphEvent.SignalReturned.class,
-                returned -> truth.waits.returnSignal(returned.task(), SnapshotTail.formatOfWaits(truth)));
-        on(ClusterFeature.RECORDED_RETRIES, GraphEvent.RetryScheduled.class, losses::retry);
-        on(
-                ClusterFeature.CHECKED_REPLAY,
-                GraphEvent.CallLimited.class,
+        on(GraphEvent.SignalReturned.class,
+                returned -> truth.waits.returnSignal(returned.task()));
+        on(GraphEvent.RetryScheduled.class, losses::retry);
+        on(GraphEvent.CallLimited.class,
                 limited -> truth.marks.limit(limited.call(), limited.dueMillis()));
-        on(
-                ClusterFeature.CHECKED_REPLAY,
-                GraphEvent.CallSuspended.class,
+        on(GraphEvent.CallSuspended.class,
                 mark -> truth.marks.suspend(mark.call(), mark.suspended()));
-        on(
-                ClusterFeature.CHECKED_REPLAY,
-                GraphEvent.CallAbandoned.class,
+        on(GraphEvent.CallAbandoned.class,
                 abandoned -> truth.marks.abandon(abandoned.call()));
-        on(
-                ClusterFeature.CHECKED_REPLAY,
-                GraphEvent.CallEquated.class,
+        on(GraphEvent.CallEquated.class,
                 equated -> truth.marks.equate(equated.call(), equated.shape()));
-        on(
-                ClusterFeature.WORKFLOW_RESET,
-                GraphEvent.WorkflowReset.class,
+        on(GraphEvent.WorkflowReset.class,
                 reset -> truth.reset(reset.call(), reset.request()));
-        on(ClusterFeature.CHOICES, GraphEvent.ChoiceMade.class, made -> segments.decide(made.decision()));
-        on(ClusterFeature.CHOICES, GraphEvent.TasksSkipped.class, skipped -> failures.skip(skipped.tasks(), lineage));
-        on(
-                ClusterFeature.CLEAN_UP,
-                GraphEvent.CleanUpsRequested.class,
+        on(GraphEvent.ChoiceMade.class, made -> segments.decide(made.decision()));
+        on(GraphEvent.TasksSkipped.class, skipped -> failures.skip(skipped.tasks(), lineage));
+        on(GraphEvent.CleanUpsRequested.class,
                 wanted -> Arrays.stream(wanted.tasks()).forEach(this::requestCleanUp));
-        on(
-                ClusterFeature.CHECKED_REPLAY,
-                GraphEvent.CallInterrupted.class,
+        on(GraphEvent.CallInterrupted.class,
                 told -> truth.cleanUps.interrupt(
                         told.call(), truth.calls().id(told.call()).task()));
-        on(ClusterFeature.CLEAN_UP, GraphEvent.CancelRequested.class, lifecycle::cancelRequested);
-        on(ClusterFeature.PAUSE, GraphEvent.GraphPaused.class, lifecycle::paused);
-        on(ClusterFeature.PAUSE, GraphEvent.GraphUnpaused.class, unpaused -> lifecycle.unpaused());
-        on(ClusterFeature.ALLOCATION, GraphEvent.SharingSet.class, lifecycle::sharingSet);
-        on(
-                ClusterFeature.PAUSE,
-                GraphEvent.RetriesExpedited.class,
+        on(GraphEvent.CancelRequested.class, lifecycle::cancelRequested);
+        on(GraphEvent.GraphPaused.class, lifecycle::paused);
+        on(GraphEvent.GraphUnpaused.class, unpaused -> lifecycle.unpaused());
+        on(GraphEvent.SharingSet.class, lifecycle::sharingSet);
+        on(GraphEvent.RetriesExpedited.class,
                 expedited -> truth.retries.expedite(expedited.wallMillis()));
-        on(ClusterFeature.CODE_REPLACEMENT, GraphEvent.CodeReplaced.class, replaced -> {
+        on(GraphEvent.CodeReplaced.class, replaced -> {
             truth.code.replace(truth.graph, replaced.hash());
             truth.workers.forgetBefore(truth.workers.count());
         });
-        on(ClusterFeature.GRAPH_RETRY, GraphEvent.GraphResumed.class, resumed -> lifecycle.resumed());
-        on(
-                ClusterFeature.EXPOSED_VALUES,
-                GraphEvent.ValueExposed.class,
+        on(GraphEvent.GraphResumed.class, resumed -> lifecycle.resumed());
+        on(GraphEvent.ValueExposed.class,
                 exposed -> truth.exposed.put(exposed.name(), exposed.value()));
         on(
                 GraphEvent.SignalTaken.class,
-                taken -> truth.waits.takeSignal(taken.task(), SnapshotTail.formatOfWaits(truth)));
+                taken -> truth.waits.takeSignal(taken.task()));
         on(GraphEvent.ResultTaken.class, taken -> truth.waits.take(taken.task(), taken.value()));
         registerSchedule(truth.schedule);
 
@@ -157,42 +130,23 @@ final class EventAppliers {
         on(GraphEvent.ScheduleSet.class, set -> schedule.set(set.times(), set.run(), set.wallMillis()));
         on(GraphEvent.RunDue.class, due -> schedule.due(due.dueMillis()));
         on(GraphEvent.RunSubmitted.class, run -> schedule.submitted(run.refusal()));
-        ClusterFeature policies = ClusterFeature.SCHEDULE_POLICIES;
-        on(
-                policies,
-                GraphEvent.SchedulePoliciesSet.class,
+        on(GraphEvent.SchedulePoliciesSet.class,
                 set -> schedule.setPolicies(set.overlap(), set.catchUpMillis()));
-        on(
-                policies,
-                GraphEvent.RunsQueued.class,
+        on(GraphEvent.RunsQueued.class,
                 runs -> schedule.queue(runs.dueMillis(), runs.catchUp(), runs.wallMillis()));
-        on(
-                policies,
-                GraphEvent.RunsRequested.class,
+        on(GraphEvent.RunsRequested.class,
                 runs -> schedule.request(runs.request(), runs.dueMillis(), runs.wallMillis()));
-        on(policies, GraphEvent.RunStarted.class, run -> schedule.start(run.dueMillis(), run.wallMillis()));
-        on(
-                policies,
-                GraphEvent.RunsDropped.class,
+        on(GraphEvent.RunStarted.class, run -> schedule.start(run.dueMillis(), run.wallMillis()));
+        on(GraphEvent.RunsDropped.class,
                 runs -> schedule.drop(runs.cause(), runs.count(), runs.firstMillis(), runs.lastMillis()));
-        on(policies, GraphEvent.ScheduleRewound.class, rewound -> schedule.rewind(rewound.wallMillis()));
+        on(GraphEvent.ScheduleRewound.class, rewound -> schedule.rewind(rewound.wallMillis()));
     }
 
     private <E extends GraphEvent> void on(Class<E> kind, Consumer<E> applier) {
         appliers.put(kind, event -> applier.accept(kind.cast(event)));
     }
 
-    /** Registers an event that only clusters with this feature record. */
-    private <E extends GraphEvent> void on(ClusterFeature feature, Class<E> kind, Consumer<E> applier) {
-        on(kind, applier.andThen(applied -> truth.uses(feature)));
-    }
 
-    private void see(GraphEvent.WorkerSeen seen) {
-        if (seen.worker() != truth.workers.count()) {
-            truth.uses(ClusterFeature.ALLOCATION);
-        }
-        truth.workers.seen(seen);
-    }
 
     private void requestCleanUp(int vertex) {
         if (vertex >= 0 && truth.graph.options(vertex).effect()) {

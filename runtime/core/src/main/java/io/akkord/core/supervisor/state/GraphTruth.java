@@ -2,12 +2,10 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.ExposedValues;
 import io.akkord.core.await.Inheritance;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.await.WaitTable;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.CalledTasks;
@@ -64,8 +62,6 @@ final class GraphTruth implements GraphView {
     long endedEpoch;
     long life;
 
-    /** The lowest {@link ClusterVersion} that understands all that the graph holds. */
-    int version = ClusterVersion.OLDEST;
 
     @Nullable
     GraphOptions options;
@@ -222,10 +218,6 @@ final class GraphTruth implements GraphView {
         return retries;
     }
 
-    @Override
-    public int version() {
-        return version;
-    }
 
     @Override
     public ScheduleState schedule() {
@@ -403,8 +395,4 @@ final class GraphTruth implements GraphView {
         }
     }
 
-    /** Notes that the graph holds something that only clusters with this feature understand. */
-    void uses(ClusterFeature feature) {
-        version = Math.max(version, feature.version());
-    }
 }

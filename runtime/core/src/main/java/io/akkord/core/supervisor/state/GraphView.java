@@ -85,8 +85,6 @@ public interface GraphView extends Vertices {
     /** The retries that are recorded. */
     RetryTable retries();
 
-    /** The lowest {@link io.akkord.core.graph.ClusterVersion} that understands all that the graph holds. */
-    int version();
 
     /** Its times and runs, if the graph is a schedule. */
     ScheduleState schedule();
@@ -192,7 +190,7 @@ public interface GraphView extends Vertices {
 
     Timeline timeline();
 
-    /** Whether this running graph has lost events without entering a {@link #timeline}, as under an old cluster version. */
+    /** Whether this running graph has lost events without entering a {@link #timeline}, which only earlier releases did. */
     default boolean hasLostEvents() {
         return !isEnded() && !message().isEmpty();
     }

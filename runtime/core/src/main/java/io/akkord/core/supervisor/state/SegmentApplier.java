@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.state;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
@@ -69,15 +68,9 @@ final class SegmentApplier {
     /** Adds the tasks that a body has called for; those that do not fit are refused before anything changes. */
     void call(CallId id, byte[] tasks) {
         add(truth.growth.called(id, tasks));
-        if (CallHeader.isPresentIn(tasks)) {
-            truth.uses(ClusterFeature.CALL_HEADERS);
-            if (truth.calls().is(truth.calls().find(id), CallHeader.Role.AWAIT)) {
-                truth.observe(truth.calls().awaitedLastBy(id.task()));
-            }
-        }
-        if (id.hasNumber()) {
-            truth.uses(ClusterFeature.CHECKED_REPLAY);
-        }
+        if (CallHeader.isPresentIn(tasks) && truth.calls().is(truth.calls().find(id), CallHeader.Role.AWAIT)) {
+truth.observe(truth.calls().awaitedLastBy(id.task()));
+}
         truth.submission.growths.add(
                 new SubmittedParts.Grown(id.task(), id, null, tasks, truth.submission.segments.size()));
     }
@@ -97,15 +90,7 @@ final class SegmentApplier {
     private void add(NextSegment next) {
         GraphSegment segment = next.segment();
         truth.graph.append(segment);
-        if (segment.firstTask() == 0 && truth.graph.program().encodesAttributes()) {
-            truth.uses(ClusterFeature.ATTRIBUTES);
-        }
-        if (truth.hasChoices()) {
-            truth.uses(ClusterFeature.CHOICES);
-        }
-        if (!truth.graph.exchanges().isEmpty()) {
-            truth.uses(ClusterFeature.EXCHANGES);
-        }
+        
         truth.tasks.grow(truth.graph);
         for (int input : segment.inputs()) {
             lineage.openInput(input);

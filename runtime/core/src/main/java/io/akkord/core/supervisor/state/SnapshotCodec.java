@@ -5,7 +5,6 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Ordering;
 import io.akkord.api.ShardingStrategy;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.Failure;
@@ -24,18 +23,16 @@ final class SnapshotCodec {
     /** As version 8, with the types of signals, the marks of calls, and retries. */
     static final int WITH_REPLAY = 9;
 
-    /** As version 9, with the cluster version of the graph and the time of its pause. */
+    /** As version 9, with the version of its writer and the time of its pause. */
     static final int WITH_ATTRIBUTES = 10;
 
     private static final int VERSION = WITH_ATTRIBUTES;
 
-    /** As version 7, with waits, a schedule and passivation in its {@link SnapshotTail}. */
+    /** As version 7, which has what tasks returned and called for, with waits, a schedule and passivation in its {@link SnapshotTail}. */
     static final int WITH_WAITS = 8;
 
-    /** As version 6, with what tasks returned and called for in a graph that grows. */
-    private static final int WITH_GROWTH = 7;
 
-    /** What has not grown is written as before that was known: other builds can read it. */
+    /** Knows no graphs that grow. */
     private static final int WITHOUT_GROWTH = 6;
 
     /** Knows no accepted code and no deaths. */
@@ -48,8 +45,7 @@ final class SnapshotCodec {
 
     static byte[] encode(GraphTruth truth) {
         PackedWriter out = new PackedWriter();
-        int version = versionOf(truth);
-        out.oneByte(version).unsigned(truth.eventNumber).unsigned(truth.epoch).unsigned(truth.endedEpoch);
+        out.oneByte(VERSION).unsigned(truth.eventNumber).unsigned(truth.epoch).unsigned(truth.endedEpoch);
         out.unsigned(truth.submission.partsSequence).unsigned(truth.submission.parts.size());
         truth.submission.parts.forEach(out::bytes);
         out.fixedLong(truth.submission.digest).unsigned(truth.submission.lastExtension);
@@ -59,29 +55,14 @@ final class SnapshotCodec {
         out.unsigned(truth.submittedMillis).unsigned(truth.endedMillis);
         out.unsigned(truth.submission.segments.size());
         truth.submission.segments.forEach(segment -> out.bytes(SegmentCodec.encode(segment)));
-        if (version >= WITH_GROWTH) {
-            GrowthSnapshot.write(out, truth);
-        }
+        GrowthSnapshot.write(out, truth);
         truth.workers.writeTo(out);
         tasks(out, truth);
         failure(out, truth);
-        SnapshotTail.write(out, truth, version);
+        SnapshotTail.write(out, truth);
         return out.toBytes();
     }
 
-    /** The oldest version that can hold the state. */
-    static int versionOf(GraphTruth truth) {
-        if (ClusterFeature.ATTRIBUTES.isIn(truth.version)) {
-            return WITH_ATTRIBUTES;
-        }
-        if (ClusterFeature.CHECKED_REPLAY.isIn(truth.version)) {
-            return WITH_REPLAY;
-        }
-        if (!truth.waits.isEmpty() || truth.schedule.isSet() || truth.passivation.isPresent()) {
-            return WITH_WAITS;
-        }
-        return truth.growth.isGrowing() ? WITH_GROWTH : WITHOUT_GROWTH;
-    }
 
     private static void options(PackedWriter out, GraphTruth truth) {
         GraphOptions options = truth.options;

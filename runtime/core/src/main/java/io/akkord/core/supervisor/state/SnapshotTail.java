@@ -1,6 +1,6 @@
 package io.akkord.core.supervisor.state;
 
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.await.Inheritance;
 import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.FormerFormats;
@@ -17,8 +17,8 @@ final class SnapshotTail {
 
     private SnapshotTail() {}
 
-    static void write(PackedWriter out, GraphTruth truth, int version) {
-        out.unsigned(truth.code.all().size());
+    static void write(PackedWriter out, GraphTruth truth) {
+ out.unsigned(truth.code.all().size());
         truth.code
                 .all()
                 .forEach((operation, fingerprint) -> out.unsigned(operation).fixedLong(fingerprint));
@@ -35,45 +35,31 @@ final class SnapshotTail {
         out.unsigned(truth.historyStart.last())
                 .unsigned(truth.historyStart.first())
                 .fixedLong(truth.life);
-        if (version >= SnapshotCodec.WITH_WAITS || !truth.haltedLate.isEmpty()) {
-            out.unsigned(truth.haltedLate.size());
-            truth.haltedLate.forEach((vertex, flags) -> out.signed(vertex).unsigned(flags));
-        }
-        if (version >= SnapshotCodec.WITH_WAITS) {
-            truth.waits.writeTo(out, formatOfWaits(version));
-            truth.schedule.writeTo(out);
-            out.oneByte(truth.passivation.isPresent() ? 1 : 0);
-            truth.passivation.ifPresent(event -> out.signed(event.untilMillis()).text(event.waitsFor()));
-        }
-        if (version >= SnapshotCodec.WITH_REPLAY) {
-            truth.marks.writeTo(out);
-            truth.retries.writeTo(out);
-            truth.cleanUps.writeTo(out);
-            truth.exposed.writeTo(out);
-            out.text(truth.code.replacement()).unsigned(truth.workers.firstKnown());
-            out.unsigned(truth.failures.contained.size());
-            truth.failures.contained.forEach((task, entry) -> write(out.unsigned(task), entry));
-            if (version >= SnapshotCodec.WITH_ATTRIBUTES || !truth.pause.isEmpty() || !truth.retries.isEmpty()) {
-                truth.retries.writeRestTo(out.text(truth.pause));
-            }
-        }
-        if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
-            // Older formats do not keep the time of a pause that is over, so equal states would differ in it.
-            out.unsigned(truth.version).signed(truth.pause.isEmpty() ? 0 : truth.pausedMillis);
-            truth.schedule.writeRestTo(out);
-            truth.calls().writeResetsTo(out);
-            if (truth.inheritance.hasEarlierRuns() || truth.timeline.hasBranched()) {
-                truth.inheritance.writeTo(out);
-            }
-            if (truth.timeline.hasBranched()) {
-                truth.timeline.writeTo(out);
-            }
-        }
-    }
-
-    static WaitTable.Format formatOfWaits(GraphTruth truth) {
-        return formatOfWaits(SnapshotCodec.versionOf(truth));
-    }
+        out.unsigned(truth.haltedLate.size());
+truth.haltedLate.forEach((vertex, flags) -> out.signed(vertex).unsigned(flags));
+truth.waits.writeTo(out);
+truth.schedule.writeTo(out);
+out.oneByte(truth.passivation.isPresent() ? 1 : 0);
+truth.passivation.ifPresent(event -> out.signed(event.untilMillis()).text(event.waitsFor()));
+truth.marks.writeTo(out);
+truth.retries.writeTo(out);
+truth.cleanUps.writeTo(out);
+truth.exposed.writeTo(out);
+out.text(truth.code.replacement()).unsigned(truth.workers.firstKnown());
+out.unsigned(truth.failures.contained.size());
+truth.failures.contained.forEach((task, entry) -> write(out.unsigned(task), entry));
+truth.retries.writeRestTo(out.text(truth.pause));
+// Older formats do not keep the time of a pause that is over, so equal states would differ in it.
+out.unsigned(ClusterVersion.NEWEST).signed(truth.pause.isEmpty() ? 0 : truth.pausedMillis);
+truth.schedule.writeRestTo(out);
+truth.calls().writeResetsTo(out);
+if (truth.inheritance.hasEarlierRuns() || truth.timeline.hasBranched()) {
+truth.inheritance.writeTo(out);
+}
+if (truth.timeline.hasBranched()) {
+truth.timeline.writeTo(out);
+}
+}
 
     private static WaitTable.Format formatOfWaits(int version) {
         if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
@@ -128,7 +114,7 @@ final class SnapshotTail {
             }
         }
         if (version >= SnapshotCodec.WITH_REPLAY) {
-            truth.uses(ClusterFeature.CHECKED_REPLAY);
+            
             truth.marks.readFrom(in);
             truth.retries.readFrom(in);
             truth.cleanUps.readFrom(in);
@@ -146,11 +132,10 @@ final class SnapshotTail {
             }
         }
         if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
-            truth.version = in.unsignedInt();
-            if (!ClusterFeature.ATTRIBUTES.isIn(truth.version)) {
-                throw new IllegalArgumentException(
-                        "a snapshot of version " + version + " cannot have the cluster version " + truth.version);
-            }
+            int writer = in.unsignedInt();
+if (writer > ClusterVersion.NEWEST) {
+throw new IllegalArgumentException("the snapshot was written in version " + writer + "; use the program that wrote it");
+}
             truth.pausedMillis = in.signed();
             truth.schedule.readRestFrom(in);
             truth.calls().readResetsFrom(in);

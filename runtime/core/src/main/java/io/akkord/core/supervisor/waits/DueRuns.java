@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.waits;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.DropCause;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.await.ScheduleTimes;
@@ -17,7 +16,7 @@ record DueRuns(GraphView state, Recorder recorder) {
     private static final long ON_TIME_MILLIS = 10_000;
 
     void advance(long wallMillis) {
-        if (hasPolicies() && state.schedule().isAheadOf(wallMillis)) {
+        if ( state.schedule().isAheadOf(wallMillis)) {
             rewind(wallMillis);
         }
         while (state.schedule().nextDueMillis() <= wallMillis) {
@@ -29,17 +28,12 @@ record DueRuns(GraphView state, Recorder recorder) {
         }
     }
 
-    private boolean hasPolicies() {
-        return recorder.supports(ClusterFeature.SCHEDULE_POLICIES);
-    }
 
     private void takeLatest(long wallMillis) {
         ScheduleState schedule = state.schedule();
         long latest = Math.max(schedule.nextMillis(), schedule.times().before(schedule.overdueUntil(wallMillis) + 1));
         dropUntil(DropCause.MISSED, latest - 1);
-        if (!hasPolicies()) {
-            recorder.record(new GraphEvent.RunDue(latest));
-        } else if (schedule.waiting().size() < WaitingRuns.MOST) {
+         if (schedule.waiting().size() < WaitingRuns.MOST) {
             recorder.record(new GraphEvent.RunsQueued(new long[] {latest}, false, wallMillis));
         } else {
             dropUntil(DropCause.LIMIT, latest);
@@ -79,11 +73,9 @@ record DueRuns(GraphView state, Recorder recorder) {
         }
     }
 
-    /** A cluster of an older version cannot record the count, but it still logs the runs. */
+    
     private void drop(GraphEvent.RunsDropped runs) {
-        if (hasPolicies()) {
-            recorder.record(runs);
-        }
+        recorder.record(runs);
         Instant first = Instant.ofEpochMilli(runs.firstMillis());
         String which = runs.count() == 1
                 ? "the run of " + first + ", which was "

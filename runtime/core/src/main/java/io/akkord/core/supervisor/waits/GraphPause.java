@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.waits;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.message.ToWorker;
@@ -55,12 +54,7 @@ public final class GraphPause {
     }
 
     private Optional<String> refusal() {
-        if (!state.isSubmitted() || state.isEnded()) {
-            return Optional.of("the graph is not running");
-        }
-        return !recorder.supports(ClusterFeature.PAUSE)
-                ? Optional.of(ClusterFeature.PAUSE.refusal())
-                : Optional.empty();
+        return !state.isSubmitted() || state.isEnded() ? Optional.of("the graph is not running") : Optional.empty();
     }
 
     /** While the graph is paused, takes back from each worker the tasks that have not started there. */

@@ -1,7 +1,6 @@
 package io.akkord.core.supervisor.waits;
 
 import io.akkord.api.GraphRejectedException;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.WaitingRuns;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -51,7 +50,7 @@ public final class RunRequests {
     }
 
     private void requireSchedule() {
-        require(recorder.supports(ClusterFeature.SCHEDULE_POLICIES), ClusterFeature.SCHEDULE_POLICIES.refusal());
+        
         require(state.schedule().isSet(), "the graph is not a schedule; give the name that Session.schedule was given");
     }
 

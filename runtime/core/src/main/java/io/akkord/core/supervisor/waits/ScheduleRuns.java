@@ -1,7 +1,6 @@
 package io.akkord.core.supervisor.waits;
 
 import io.akkord.api.Schedule;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.DropCause;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.supervisor.decision.Instruction;
@@ -10,7 +9,6 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -35,14 +33,7 @@ public final class ScheduleRuns {
         if (!state.isSubmitted() || state.isEnded()) {
             return Optional.of("the schedule was cancelled or deleted meanwhile; schedule it again");
         }
-        if (!recorder.supports(ClusterFeature.EXTENDED_CRON) && !isOfFirstSyntax(schedule.cron())) {
-            return Optional.of(ClusterFeature.EXTENDED_CRON.refusal("the schedule \"" + schedule.cron() + "\""));
-        }
-        Schedule times = new Schedule(schedule.cron(), schedule.zone());
-        if (!times.equals(schedule) && !recorder.supports(ClusterFeature.SCHEDULE_POLICIES)) {
-            return Optional.of(ClusterFeature.SCHEDULE_POLICIES.refusal());
-        }
-        setTimes(times, run, wallMillis);
+        setTimes(new Schedule(schedule.cron(), schedule.zone()), run, wallMillis);
         setPolicies(
                 schedule.overlap().orElse(Schedule.Overlap.ALLOW),
                 schedule.catchUp().map(Duration::toMillis).orElse(0L));
@@ -65,12 +56,6 @@ public final class ScheduleRuns {
         }
     }
 
-    /** Whether coordinators that support only the oldest cluster version can read the expression from the journal. */
-    static boolean isOfFirstSyntax(String cron) {
-        return cron.contains("@")
-                ? cron.strip().matches("@(hourly|daily|weekly|monthly|yearly)")
-                : !cron.toUpperCase(Locale.ROOT).replaceAll("JUL|WED", "").matches("(?s).*[LW#].*");
-    }
 
     /** Takes triggers and backfills. */
     public RunRequests requests() {

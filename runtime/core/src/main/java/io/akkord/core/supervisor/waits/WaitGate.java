@@ -1,7 +1,6 @@
 package io.akkord.core.supervisor.waits;
 
 import io.akkord.api.Awaited;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.Given;
 import io.akkord.core.await.Waiters;
 import io.akkord.core.collection.IntList;
@@ -167,9 +166,7 @@ public final class WaitGate implements Gate {
                 .or(() -> waiters.refusal(state.isEnded(), signal.name(), types));
         if (refusal.isEmpty()) {
             recorder.record(
-                    recorder.supports(ClusterFeature.TYPED_SIGNALS)
-                            ? new GraphEvent.TypedSignalReceived(signal, types)
-                            : signal);
+                    new GraphEvent.TypedSignalReceived(signal, types));
             run.ifPresent(tasks -> recorder.record(new GraphEvent.RunRequested(signal.name(), tasks)));
             waiters.deliver(signal.name());
         }
@@ -178,9 +175,7 @@ public final class WaitGate implements Gate {
 
     /** Takes their signals back from waits that will not deliver them, the latest first, and offers them to the other waits. */
     public void returnSignals(int[] tasks) {
-        if (!recorder.supports(ClusterFeature.TYPED_SIGNALS)) {
-            return;
-        }
+        
         for (int task : tasks) {
             recorder.record(new GraphEvent.SignalReturned(task));
             over.clear(task);

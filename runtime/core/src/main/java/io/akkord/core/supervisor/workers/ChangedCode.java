@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.workers;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.LambdaCandidate;
@@ -243,7 +242,7 @@ public final class ChangedCode {
                 .isEmpty();
     }
 
-    /** A graph that only waits has told no worker of its operations, nor of the version from which it lists candidates. */
+    /** A graph that only waits has told no worker of its operations. */
     private void defineAll(WorkerSession session) {
         int count = state.graph().operationCount();
         if (session.definedOperations < count) {
@@ -253,10 +252,7 @@ public final class ChangedCode {
             recorder.send(session.worker, new ToWorker.DefineOperations(session.definedOperations, rows));
             session.definedOperations = count;
         }
-        if (recorder.supports(ClusterFeature.LAMBDA_SUCCESSORS) && session.version < recorder.version()) {
-            session.version = recorder.version();
-            recorder.send(session.worker, new ToWorker.UseVersion(session.version, state.submittedMillis()));
-        }
+        
     }
 
     /** What the workers have, of changed operations that still have to run. */

@@ -2,7 +2,6 @@ package io.akkord.core.supervisor.workers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
@@ -69,9 +68,7 @@ final class LostLambdas {
     }
 
     private String remedy(int row, Map<String, String> named) {
-        if (!recorder.supports(ClusterFeature.LAMBDA_SUCCESSORS)) {
-            return "To name its successor, first raise the cluster's version with: akkord upgrade";
-        }
+        
         if (reports(row).size() > 1) {
             return "The workers do not agree on its possible successors, so give all of them the same jar";
         }

@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.workers;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToWorker;
@@ -95,9 +94,6 @@ public final class WorkerArrivals {
         if (state.workers().findAny(info.workerId()) >= 0) {
             // It has the former code, and drops its attempts now, whether or not it is given new ones.
             recorder.open(session);
-        } else if (!recorder.supports(ClusterFeature.ALLOCATION)) {
-            // Older nodes cannot read a journal whose numbers have gaps.
-            recorder.use(session);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.akkord.core.worker.slots;
 
 import io.akkord.api.internal.Affinity;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.load.Footprint;
 import io.akkord.core.load.Load;
@@ -45,7 +44,6 @@ public final class LoadSurvey {
     private final WorkerPort port;
     private final Slots slots;
     private final Map<WorkerGraph, Tally> tallies = new LinkedHashMap<>();
-    private boolean isUnderstood;
 
     public LoadSurvey(WorkerSettings settings, WorkerPort port, Slots slots) {
         this.settings = settings;
@@ -53,10 +51,6 @@ public final class LoadSurvey {
         this.slots = slots;
     }
 
-    /** A supervisor has named the cluster's version. That holds for all graphs, also for those whose links have not said it. */
-    public void useVersion(int version) {
-        isUnderstood |= ClusterFeature.LOAD_REPORTS.isIn(version);
-    }
 
     /** The graph has a new link, whose supervisor knows nothing of earlier reports. */
     public void forget(WorkerGraph graph) {
@@ -66,11 +60,9 @@ public final class LoadSurvey {
         }
     }
 
-    /** Sends the reports that are due. Nothing is reported until the cluster's version allows it. */
+    /** Sends the reports that are due.  */
     public LoadByCoordinator run(Collection<WorkerGraph> graphs, ToLongFunction<String> registrations) {
-        if (!isUnderstood) {
-            return LoadByCoordinator.NONE;
-        }
+        
         List<RunningBody> running = port.running(0);
         Map<Long, Load> loads = new TreeMap<>();
         loads.put(LoadByCoordinator.NOBODY, countRunning(running).plus(Footprint.SLOT, slots.blocked()));

@@ -1,6 +1,5 @@
 package io.akkord.core.worker.state;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.message.ToSupervisor;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,7 +44,7 @@ public final class ExecutionReports {
     }
 
     private void tellStoreWait(WorkerGraph graph, String reason) {
-        if (!reason.equals(graph.toldStoreWait) && ClusterFeature.STORE_WAITS.isIn(graph.version)) {
+        if (!reason.equals(graph.toldStoreWait) ) {
             graph.toldStoreWait = reason;
             graph.markDirty();
             port.toSupervisor(graph.id, new ToSupervisor.AwaitsStore(reason));

@@ -2,10 +2,8 @@ package io.akkord.core.worker.state;
 
 import io.akkord.api.EffectToken;
 import io.akkord.api.TaskOptions;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.coordination.Precedence;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphIncarnation;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.core.load.Footprint;
@@ -75,8 +73,6 @@ public final class TaskRow {
 
     /** How long these tries and the pauses after them take. */
     public Duration retryTime = Duration.ZERO;
-    /** The {@link ClusterVersion} by whose rules it runs. */
-    public int version = ClusterVersion.OLDEST;
 
     /** Null if earlier attempts have left nothing. */
     public ToWorker.@Nullable EarlierTries earlier;
@@ -245,11 +241,9 @@ public final class TaskRow {
         return !options.limits().isEmpty();
     }
 
-    /** Its position in the line of a limit. Before {@link ClusterFeature#PERMIT_PRECEDENCE} all tasks are equal. */
+    /** Its position in the line of a limit.  */
     public Precedence precedence() {
-        return !ClusterFeature.PERMIT_PRECEDENCE.isIn(version)
-                ? Precedence.NONE
-                : new Precedence(options.priority(), graph.submittedMillis);
+        return  new Precedence(options.priority(), graph.submittedMillis);
     }
 
     /** Whether nothing else may run here meanwhile. */

@@ -4,7 +4,6 @@ import io.akkord.api.Ordering;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.collection.IntMap;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.TokenMarks;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -71,8 +70,6 @@ public final class WorkerGraph {
     /** Running bodies read it without the worker's lock. */
     public volatile TokenMarks marks = TokenMarks.NONE;
 
-    /** The {@link ClusterVersion} that the supervisor has named on its present link. */
-    public int version = ClusterVersion.OLDEST;
 
     /** Whether the supervisor places every retry, because it has other workers. */
     public boolean reportsRetries;

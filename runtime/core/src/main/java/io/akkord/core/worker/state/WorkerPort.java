@@ -59,8 +59,6 @@ public interface WorkerPort {
         return List.of();
     }
 
-    /** The tasks that a graph's tasks return may use the formats of this version. Its operations are defined already. */
-    default void useVersion(String graph, int version) {}
 
     /** Bodies that have been running for at least so long, in any order. What waits for a slot does not run. */
     List<RunningBody> running(long leastMicros);

@@ -17,7 +17,6 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Operation1;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
-import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.Interpreter;
 import io.akkord.core.graph.LiteralBlock;
@@ -266,11 +265,4 @@ class GraphCompilerTest {
         return keys;
     }
 
-    @Test
-    void severalSlotsNeedClusterVersion4() {
-        OptionsTable old = new OptionsTable(() -> 3);
-        assertThat(old.rowOf(TaskOptions.DEFAULT.withSlots(2).withSlots(1))).isEqualTo(old.rowOf(TaskOptions.DEFAULT));
-        assertThatThrownBy(() -> old.rowOf(TaskOptions.DEFAULT.withSlots(2)))
-                .hasMessageContainingAll("several slots", "akkord upgrade");
-    }
 }

@@ -7,7 +7,6 @@ import io.akkord.api.ShardingStrategy;
 import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.internal.Affinity;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.load.ClusterLoad;
@@ -42,7 +41,6 @@ class BalancerTest {
                 .map(id -> new WorkerInfo(id, 1, 1, id, Set.of(), 1, Map.of(), 0, "", "", 0))
                 .toList();
         cluster.follow(new Roster(1, workers, Set.of(), List.of(), List.of()), roster -> {});
-        bench.scheduler.raiseVersion(ClusterVersion.NEWEST);
         bench.scheduler.balancer().connect(cluster, "graph", () -> hasOffer = true);
         bench.scheduler.workers(workers);
     }

@@ -8,7 +8,6 @@ import io.akkord.api.RetryPolicy;
 import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.internal.Affinity;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
@@ -29,7 +28,6 @@ class FailingWorkersTest {
 
     private SchedulerBench graph(TaskOptions options, String... workers) {
         SchedulerBench bench = new SchedulerBench();
-        bench.scheduler.raiseVersion(ClusterVersion.NEWEST);
         bench.scheduler.balancer().connect(cluster, "graph", () -> {});
         List.of(workers).forEach(bench::join);
         return bench.submit(options, GraphOptions.DEFAULT, false, NONE, NONE);
@@ -111,13 +109,6 @@ class FailingWorkersTest {
         assertThat(bench.sent("a", ToWorker.ReportRetries.class)).hasSize(1);
     }
 
-    @Test
-    void aWorkerOfAnOlderClusterIsNotAskedForItsRetries() {
-        SchedulerBench bench = new SchedulerBench().submit(PATIENT, GraphOptions.DEFAULT, false, NONE, NONE);
-        bench.scheduler.raiseVersion(3);
-        List.of("a", "b").forEach(bench::join);
-        assertThat(bench.sent("a", ToWorker.ReportRetries.class)).isEmpty();
-    }
 
     @Test
     void anExclusionProtectsLaterGraphsAndIsShownUntilItEnds() {

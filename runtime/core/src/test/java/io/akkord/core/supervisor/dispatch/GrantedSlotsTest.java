@@ -10,7 +10,6 @@ import io.akkord.core.allocation.SlotGrant;
 import io.akkord.core.allocation.SlotShape;
 import io.akkord.core.allocation.SlotUsage;
 import io.akkord.core.allocation.Want;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.load.RunTimes;
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.SchedulerBench;
@@ -33,7 +32,6 @@ class GrantedSlotsTest {
     private void submit(TaskOptions options, int tasks) {
         int[][] inputs = new int[tasks][0];
         bench = new SchedulerBench().submit(options, GraphOptions.DEFAULT, false, NONE, inputs);
-        bench.scheduler.raiseVersion(ClusterVersion.NEWEST);
         sizes = new TaskSizes(bench.view(), SchedulerSettings.USUAL, runTimes);
         grant();
         bench.join("a");

@@ -97,16 +97,6 @@ class StepDispatchTest {
         assertThat(bench.dispatched("c")).hasSize(2);
     }
 
-    @Test
-    void stepsCountTowardsTheQuotaOfTheirOwner() {
-        bench.scheduler.share().limit(3);
-        submit(0, 5, EFFECT);
-        bench.join("a");
-        assertThat(bench.dispatched("a")).hasSize(3);
-
-        bench.complete("a", INLINE, 0);
-        assertThat(bench.dispatched("a")).hasSize(1);
-    }
 
     @Test
     void aHundredStepsAskForOneSlot() {

@@ -3,7 +3,6 @@ package io.akkord.core.supervisor.lifecycle;
 import io.akkord.api.GraphId;
 import io.akkord.core.access.AdmissionPolicy;
 import io.akkord.core.await.Given;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.link.LinkCodecs;
 import io.akkord.core.liveness.Roster;
 import io.akkord.core.liveness.WorkerInfo;
@@ -201,10 +200,6 @@ final class FakeHost implements SupervisorHost, SupervisorMailbox.Owner, Timers,
         return roster;
     }
 
-    @Override
-    public int clusterVersion() {
-        return ClusterVersion.NEWEST;
-    }
 
     @Override
     public AdmissionPolicy admission() {

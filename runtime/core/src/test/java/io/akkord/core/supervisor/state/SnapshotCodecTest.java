@@ -3,7 +3,6 @@ package io.akkord.core.supervisor.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.FailureCodec;
 import io.akkord.core.packed.PackedReader;
@@ -90,25 +89,23 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void theNewestFormatCannotHaveAnOlderClusterVersion() {
-        GraphTruth truth = new GraphTruth();
-        truth.uses(ClusterFeature.ATTRIBUTES);
-        byte[] snapshot = truth.toSnapshot();
+    void aSnapshotOfALaterReleaseIsRefused() {
+byte[] snapshot = new GraphTruth().toSnapshot();
         // Only the time of the pause and two empty lists follow it.
-        snapshot[snapshot.length - 4] = 2;
+        snapshot[snapshot.length - 4] = 6;
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> GraphState.fromSnapshot(snapshot))
-                .withMessageContaining("cluster version 2");
+                .withMessageContaining("version 6");
     }
 
     @Test
-    void theOldestFormatThatIsWrittenKeepsTheTasksThatWereHaltedLate() {
+    void aSnapshotKeepsTheTasksThatWereHaltedLate() {
         GraphTruth truth = new GraphTruth();
         truth.haltedLate.put(0, 8);
         byte[] snapshot = truth.toSnapshot();
 
-        assertThat(snapshot[0]).isEqualTo((byte) 6);
+        
         assertThat(GraphState.fromSnapshot(snapshot).toSnapshot()).isEqualTo(snapshot);
     }
 

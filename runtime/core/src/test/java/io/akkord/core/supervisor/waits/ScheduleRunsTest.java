@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.waits;
 
+import io.akkord.core.supervisor.event.GraphEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,6 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.Schedule;
 import io.akkord.api.Schedule.Overlap;
 import io.akkord.api.Task;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.compiler.FakeEncoder;
 import io.akkord.core.graph.compiler.GraphCompiler;
@@ -27,10 +27,9 @@ class ScheduleRunsTest {
     private final SchedulerBench bench = new SchedulerBench();
     private final List<Long> started = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
-    private int version = ClusterVersion.NEWEST;
 
     private void schedule(Schedule times) {
-        bench.scheduler.raiseVersion(version);
+        
         if (!bench.view().isSubmitted()) {
             GraphSegment segment = new GraphCompiler(new FakeEncoder(), GraphOptions.DEFAULT)
                     .extend(Graph.of(Task.awaiting("never", String.class)).outputs());
@@ -88,21 +87,6 @@ class ScheduleRunsTest {
         assertThat(status()).contains("dropped runs: 8 missed");
     }
 
-    @Test
-    void anOlderClusterLogsDroppedRunsAndRefusesWhatItCannotRecord() {
-        version = 3;
-        schedule(HOURLY);
-
-        at(1, 10);
-
-        assertThat(started).containsExactly(1L, 10L);
-        assertThat(warnings).singleElement().asString().contains("8 runs");
-        assertThat(bench.view().version()).isLessThan(4);
-        assertThat(runs().set(HOURLY.withOverlap(Overlap.SKIP), new byte[] {1}, 0)
-                        .orElseThrow())
-                .contains("akkord upgrade");
-        assertThatThrownBy(() -> runs().requests().trigger(1, "ada", 0)).hasMessageContaining("akkord upgrade");
-    }
 
     @Test
     void missedRunsWithinTheWindowStartOldestFirst() {
@@ -222,15 +206,16 @@ class ScheduleRunsTest {
     }
 
     @Test
-    void aScheduleThatAnOlderClusterLeftAheadGoesOnAfterTheUpgrade() {
-        version = 3;
-        schedule(HOURLY);
-        at(4, 1);
+    void aScheduleThatAnEarlierReleaseLeftAheadGoesOn() {
+schedule(HOURLY);
+for (GraphEvent stored : List.of(new GraphEvent.RunDue(4 * HOUR), new GraphEvent.RunSubmitted(""))) {
+bench.state.apply(stored);
+bench.journal.add(stored);
+}
 
-        bench.scheduler.raiseVersion(ClusterVersion.NEWEST);
         at(1, 2, 3, 4, 5);
 
-        assertThat(started).containsExactly(4L, 2L, 3L, 5L);
+        assertThat(started).containsExactly(2L, 3L, 5L);
     }
 
     @Test
@@ -246,11 +231,4 @@ class ScheduleRunsTest {
         assertThat(started).containsExactly(1L, 2L);
     }
 
-    @Test
-    void onlyWhatTheOldestClusterVersionReadsIsOfTheFirstSyntax() {
-        assertThat(List.of("@daily", " @yearly ", "0 0 * jul WED", "*/5 * ? JUN-JUL MON-WED"))
-                .allMatch(ScheduleRuns::isOfFirstSyntax);
-        assertThat(List.of("@midnight", "@Daily", "0 0 l * *", "0 0 15W * *", "0 0 * * WEDL", "0 0 * * 1#1"))
-                .noneMatch(ScheduleRuns::isOfFirstSyntax);
-    }
 }

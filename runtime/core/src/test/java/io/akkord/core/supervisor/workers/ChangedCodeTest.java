@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.workers;
 
+import java.util.Map;
 import static io.akkord.core.message.Completions.INLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -76,7 +77,7 @@ class ChangedCodeTest {
         bench.leave("old");
         bench.join("new");
         saysOther("new", 2, 1);
-        assertThat(bench.scheduler.interventions().acceptChangedCode("ada", 7)).isEmpty();
+        assertThat(bench.scheduler.interventions().acceptChangedCode(Map.of(), "ada", 7)).isEmpty();
         bench.decide();
         assertThat(bench.events(GraphEvent.CodeAccepted.class)).singleElement().satisfies(event -> {
             assertThat(event.operations()).containsExactly(0);
@@ -104,19 +105,19 @@ class ChangedCodeTest {
     void nothingToAcceptAndWorkersThatDifferAreRefused() {
         bench.submit(NONE, NONE);
         bench.join("a");
-        assertThat(bench.scheduler.interventions().acceptChangedCode("ada", 0))
+        assertThat(bench.scheduler.interventions().acceptChangedCode(Map.of(), "ada", 0))
                 .get()
                 .asString()
                 .contains("nothing to accept");
         saysOther("a", 2, 0, 1);
         bench.join("b");
         saysOther("b", 3, 0, 1);
-        assertThat(bench.scheduler.interventions().acceptChangedCode("ada", 0))
+        assertThat(bench.scheduler.interventions().acceptChangedCode(Map.of(), "ada", 0))
                 .get()
                 .asString()
                 .contains("do not agree");
         saysOther("b", 2);
-        assertThat(bench.scheduler.interventions().acceptChangedCode("ada", 0)).isEmpty();
+        assertThat(bench.scheduler.interventions().acceptChangedCode(Map.of(), "ada", 0)).isEmpty();
     }
 
     @Test
@@ -125,7 +126,7 @@ class ChangedCodeTest {
         bench.join("a");
         saysOther("a", 2);
         bench.complete("a", INLINE, 0, 1);
-        assertThat(bench.scheduler.interventions().acceptChangedCode("ada", 0)).isPresent();
+        assertThat(bench.scheduler.interventions().acceptChangedCode(Map.of(), "ada", 0)).isPresent();
     }
 
     private void fails(String worker, int task, Failure.Note note) {

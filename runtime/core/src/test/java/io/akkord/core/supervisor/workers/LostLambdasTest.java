@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.TaskOptions;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
@@ -31,8 +30,7 @@ class LostLambdasTest {
 
     private final SchedulerBench bench = new SchedulerBench();
 
-    private void submitAt(int version) {
-        bench.scheduler.raiseVersion(version);
+    private void submit() {
         bench.submit(
                 SchedulerBench.segment(0, new int[][] {{}}, new int[] {0}, TaskOptions.DEFAULT)
                         .withOperationTable(List.of(LAMBDA)),
@@ -70,7 +68,7 @@ class LostLambdasTest {
 
     @Test
     void theStatusListsTheCandidatesAndTheNamedOneOutlastsACrash() {
-        submitAt(ClusterVersion.NEWEST);
+        submit();
         joinWithoutLambda("new", candidate(5, 7), candidate(9, 8), candidate(9, 9));
         assertThat(message()).contains("The candidates are Shop.java:5, Shop.java:9/1, Shop.java:9/2.");
 
@@ -85,7 +83,7 @@ class LostLambdasTest {
 
     @Test
     void evenTheOnlyCandidateMustBeNamedForTheRightLambda() {
-        submitAt(ClusterVersion.NEWEST);
+        submit();
         joinWithoutLambda("new", candidate(5, 7));
 
         assertThat(accept(Map.of())).get().asString().contains("=Shop.java:5");
@@ -98,7 +96,7 @@ class LostLambdasTest {
 
     @Test
     void workersWithDifferentCandidatesAreRefused() {
-        submitAt(ClusterVersion.NEWEST);
+        submit();
         joinWithoutLambda("a", candidate(5, 7));
         String id = advisedId();
         joinWithoutLambda("b", candidate(5, 8));
@@ -108,17 +106,10 @@ class LostLambdasTest {
 
     @Test
     void withoutCandidatesTheStatusNamesTheSignatureThatASuccessorNeeds() {
-        submitAt(ClusterVersion.NEWEST);
+        submit();
         joinWithoutLambda("new");
 
         assertThat(message()).contains("signature ()J").doesNotContain("--successor");
     }
 
-    @Test
-    void anOlderClusterHasToBeUpgradedFirst() {
-        submitAt(3);
-        joinWithoutLambda("new");
-
-        assertThat(message()).contains("akkord upgrade").doesNotContain("--successor");
-    }
 }

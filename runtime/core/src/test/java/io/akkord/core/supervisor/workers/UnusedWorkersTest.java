@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.ShardingStrategy;
 import io.akkord.api.TaskOptions;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToSupervisor;
@@ -27,9 +26,9 @@ class UnusedWorkersTest {
 
     private static final int[] NONE = {};
 
-    private static SchedulerBench cluster(int workers, int version) {
+    private static SchedulerBench cluster(int workers) {
         SchedulerBench bench = new SchedulerBench();
-        bench.scheduler.raiseVersion(version);
+        
         for (int i = 0; i < workers; i++) {
             bench.present.put("w" + i, new WorkerInfo("w" + i, 1, 1, "n" + i, Set.of(), 1, Map.of(), 0, "", "", 0));
         }
@@ -38,7 +37,7 @@ class UnusedWorkersTest {
     }
 
     private static SchedulerBench oneTaskOn(String node, int workers) {
-        return cluster(workers, ClusterVersion.NEWEST)
+        return cluster(workers)
                 .submit(TaskOptions.DEFAULT.withNode(node), GraphOptions.DEFAULT, false, NONE, NONE);
     }
 
@@ -70,16 +69,10 @@ class UnusedWorkersTest {
         assertThat(bench.journal).hasSize(events);
     }
 
-    @Test
-    void anOlderClusterRecordsAllWorkersInOrder() {
-        assertThat(cluster(3, 3).submit(NONE).events(GraphEvent.WorkerSeen.class))
-                .extracting(GraphEvent.WorkerSeen::worker)
-                .containsExactly(0, 1, 2);
-    }
 
     @Test
     void aLaterSupervisorKeepsTheRecordedNumbersAndFillsTheGaps() {
-        SchedulerBench bench = cluster(5, ClusterVersion.NEWEST)
+        SchedulerBench bench = cluster(5)
                 .submitRows(
                         List.of(
                                 TaskOptions.DEFAULT.withNode("n3"),
@@ -102,7 +95,7 @@ class UnusedWorkersTest {
 
     @Test
     void aCopyOfAStragglerCanGoToAnUnusedWorker() {
-        SchedulerBench bench = cluster(3, ClusterVersion.NEWEST)
+        SchedulerBench bench = cluster(3)
                 .submit(
                         TaskOptions.DEFAULT.withExpectedRun(Duration.ofSeconds(1)),
                         GraphOptions.DEFAULT.withSpeculation(2),
@@ -123,7 +116,7 @@ class UnusedWorkersTest {
     @ParameterizedTest
     @EnumSource(names = {"HASH", "RANDOM", "RANGE", "LEAST_LOADED"})
     void aReplayChoosesTheRecordedWorker(ShardingStrategy strategy) {
-        SchedulerBench bench = cluster(20, ClusterVersion.NEWEST)
+        SchedulerBench bench = cluster(20)
                 .submit(TaskOptions.DEFAULT, GraphOptions.DEFAULT.withSharding(strategy), false, NONE, new int[6][0]);
 
         List<PlacementReplay.Dispatched> found = new ArrayList<>();

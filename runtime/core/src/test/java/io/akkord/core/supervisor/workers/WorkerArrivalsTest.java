@@ -78,8 +78,7 @@ class WorkerArrivalsTest {
         bench.join("idle");
         bench.leave("idle");
         assertThat(bench.events(GraphEvent.WorkerLost.class))
-                .as("although it had nothing")
-                .hasSize(1);
+                .as("it was never used").isEmpty();
         assertThat(bench.view().workers().isAdopted(worker)).isTrue();
         bench.crash();
         assertThat(bench.view().workers().isAdopted(worker))
@@ -402,13 +401,14 @@ class WorkerArrivalsTest {
     void aWorkerThatComesBackAfterTheEndIsTold() {
         bench.submit(NONE);
         bench.join("a");
-        bench.join("b");
-        String away = workerOf(0).equals("a") ? "b" : "a";
-        bench.leave(away);
-        bench.complete(workerOf(0), HELD, 0);
-        assertThat(bench.scheduler.isEnded()).isTrue();
-        bench.register(away, 1);
-        assertThat(bench.sent(away, ToWorker.CloseGraph.class)).hasSize(1);
+        bench.leave("a");
+bench.join("b");
+bench.complete("b", HELD, 0);
+assertThat(bench.scheduler.isEnded()).isTrue();
+
+bench.register("a", 1);
+
+assertThat(bench.sent("a", ToWorker.CloseGraph.class)).hasSize(1);
         bench.decide();
         assertThat(bench.instructions).isEmpty();
     }

@@ -7,7 +7,6 @@ import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.SchedulerBench;
-import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.GraphEvent.ResultsAdopted;
 import io.akkord.core.supervisor.event.GraphEvent.WorkerLeaving;
 import java.util.Arrays;
@@ -89,18 +88,16 @@ class WorkerDrainTest {
     @Test
     void itIsGivenNothingMore() {
         bench.submit(NONE, NONE, NONE, NONE);
-        bench.join("b");
         bench.join("a");
         announce("a");
-        giveBack("a");
-        bench.complete("b", Completions.INLINE, 0);
+        giveBack("a", 1, 2, 3);
+        bench.complete("a", Completions.INLINE, 0);
         look();
+        assertThat(bench.view().counts().queued()).isEqualTo(3);
 
-        assertThat(bench.events(GraphEvent.TasksDispatched.class))
-                .filteredOn(event -> bench.journal.indexOf(event)
-                        > bench.journal.indexOf(
-                                bench.events(WorkerLeaving.class).get(0)))
-                .allSatisfy(event -> assertThat(event.workers()).doesNotContain(bench.number("a")));
+        bench.join("b");
+
+        assertThat(bench.dispatched("b")).containsExactlyInAnyOrder(1, 2, 3);
     }
 
     @Test

@@ -89,7 +89,7 @@ class InlineWorkerTest implements InlineWorker.Host {
                     (frame, payload, acknowledged) -> network.worker(info)
                             .tell(new LocalSupervisorFrame(
                                     "g", 1, info.registration(), self, frame, payload, acknowledged)));
-            send(new ToWorker.OpenGraph(number, Ordering.FIFO, 1, true, 0));
+            send(new ToWorker.OpenGraph(number, Ordering.FIFO, 1, true, 0, 0));
         }
 
         void receive(LocalWorkerFrame frame) {
@@ -229,7 +229,7 @@ class InlineWorkerTest implements InlineWorker.Host {
         int[] task = {0};
         second.send(
                 new ToWorker.KeepResults(task, new int[] {ToWorker.FROM_CHECKPOINT}),
-                new ToWorker.OpenGraph(3, Ordering.FIFO, 1, true, 0),
+                new ToWorker.OpenGraph(3, Ordering.FIFO, 1, true, 0, 0),
                 new ToWorker.KeepResults(task, new int[] {2}));
         assertThat(second.all(ToSupervisor.Kept.class)).isEmpty();
         assertThat(second.worker.results().contains("g", 0)).isFalse();
@@ -322,7 +322,7 @@ class InlineWorkerTest implements InlineWorker.Host {
     void aBodyThatEndsAfterTheGraphHasBegunAnewDoesNotOverwriteTheNewResult() throws InterruptedException {
         onThread = true;
         first.run(0, InlineWorkerTest::slowToStop, TaskOptions.DEFAULT, 0);
-        first.send(new ToWorker.OpenGraph(3, Ordering.FIFO, 1, true, 0));
+        first.send(new ToWorker.OpenGraph(3, Ordering.FIFO, 1, true, 0, 0));
         first.run(1, () -> 0, TaskOptions.DEFAULT, 0);
         byte[] value = CODEC.encode(2);
         first.send(
@@ -341,7 +341,7 @@ class InlineWorkerTest implements InlineWorker.Host {
             throws InterruptedException {
         onThread = true;
         first.run(0, InlineWorkerTest::largeAndSlowToStop, TaskOptions.DEFAULT, ToWorker.FLAG_DURABLE);
-        first.send(new ToWorker.OpenGraph(3, Ordering.FIFO, 1, true, 0));
+        first.send(new ToWorker.OpenGraph(3, Ordering.FIFO, 1, true, 0, 0));
         new Link(1).run(0, InlineWorkerTest::large, TaskOptions.DEFAULT, ToWorker.FLAG_DURABLE);
         passAnHour();
         assertThat(network.store().read(new GraphId("g"), 0).map(CODEC::decode)).contains(large());
