@@ -3,6 +3,8 @@ package io.akkord.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.stream.internal.compat.Release02;
+import io.akkord.stream.internal.job.Pipeline;
 import io.akkord.stream.value.Window;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -11,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Streams that began while the cluster had version 2. */
+/** Streams that began in release 0.2. */
 public class ConversionTest extends StreamFixture {
     private final Kept sink = Kept.fresh();
 
@@ -41,15 +43,16 @@ public class ConversionTest extends StreamFixture {
         StreamOptions options =
                 StreamOptions.DEFAULT.every(Duration.ofSeconds(2)).withMaxOutOfOrderness(Duration.ofMillis(90));
         Feed feed = Feed.fresh();
-        hasNewestVersion = false;
+        Pipeline former = options.pipeline(everyOperator(feed).target("", sink));
         addStretch(feed, 0);
-        StreamHandle stream = everyOperator(feed).start("s", sink, options);
+        Release02.completeRound(session, "s", former);
         addStretch(feed, 1);
+        Release02.beginRound(session, "s", former);
+        StreamHandle stream = streams.attach("s");
         pass(5);
         if (isPaused) {
             stream.pause();
         }
-        hasNewestVersion = true;
         pass(10);
         assertThat(stream.status().stateBytes() == 0).isEqualTo(isPaused);
         addStretch(feed, 2);
@@ -63,12 +66,13 @@ public class ConversionTest extends StreamFixture {
     @Test
     void aRecordedBatchIsRepeatedUnderItsOwnRuleOfLateness() {
         Feed feed = Feed.of(Click.at("a", 500, 1));
-        hasNewestVersion = false;
-        StreamHandle stream = windowSums(clicks(feed), 1_000).start("s", sink);
+        Pipeline former =
+                StreamOptions.DEFAULT.pipeline(windowSums(clicks(feed), 1_000).target("", sink));
+        Release02.completeRound(session, "s", former);
         feed.add(0, Click.at("a", 100, 2));
+        Release02.beginRound(session, "s", former);
         pass(1);
-        stream.pause();
-        hasNewestVersion = true;
+        streams.attach("s").pause();
         feed.add(0, Click.at("a", 100, 4));
 
         assertThat(windowSums(clicks(feed), 1_000)
@@ -80,10 +84,14 @@ public class ConversionTest extends StreamFixture {
     }
 
     @Test
-    void aNewFeatureIsRefusedUntilTheVersionIsRaised() {
-        hasNewestVersion = false;
+    void anotherProgramIsRefusedUntilTheFormerOneHasConvertedTheStream() {
+        Feed feed = Feed.of(Click.at("a", 500, 1));
+        Release02.completeRound(
+                session,
+                "s",
+                StreamOptions.DEFAULT.pipeline(windowSums(clicks(feed), 1_000).target("", sink)));
 
-        assertThatThrownBy(() -> clicks(Feed.fresh()).start("s", sink, StreamOptions.DEFAULT.availableNow()))
-                .hasMessageContaining("akkord upgrade");
+        assertThatThrownBy(() -> runningSums(clicks(feed)).start("s", sink))
+                .hasMessageContainingAll("release 0.2", "its former program");
     }
 }

@@ -2,7 +2,7 @@ package io.akkord.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.stream.round.Release03;
 import io.akkord.stream.round.StoredEntries;
 import io.akkord.stream.value.Window;
 import java.io.IOException;
@@ -29,10 +29,11 @@ public class PanesTest extends StreamFixture {
 
     private StreamHandle start(String name, Windows windows, StreamOptions options) {
         CALLS.set(0);
-        return clicks(feed)
-                .keyBy(Click::user)
-                .reduce(windows, Click::cents, PanesTest::add)
-                .start(name, sink, options);
+        return sums(windows).start(name, sink, options);
+    }
+
+    private RecordStream<?> sums(Windows windows) {
+        return clicks(feed).keyBy(Click::user).reduce(windows, Click::cents, PanesTest::add);
     }
 
     private void fillPanes(int panes, int users) {
@@ -80,15 +81,15 @@ public class PanesTest extends StreamFixture {
     }
 
     @Test
-    void aRunningStreamUsesPanesOnceTheClusterVersionIsRaised() {
-        cluster.offerOnly(feature -> feature != ClusterFeature.STREAM_OUTBOX);
+    void aRunningStreamOfRelease03UsesPanesFromItsNextRound() {
         fillPanes(1, 1);
         fillPanes(1, 1);
-        start("raised", DAYS, StreamOptions.DEFAULT);
+        CALLS.set(0);
+        Release03.start(
+                session, "old", StreamOptions.DEFAULT.pipeline(sums(DAYS).target("", sink)));
         pass(1);
         assertThat(CALLS.getAndSet(0)).isEqualTo(288);
 
-        cluster.offerOnly(feature -> true);
         pass(20);
         fillPanes(1, 1);
         fillPanes(1, 1);

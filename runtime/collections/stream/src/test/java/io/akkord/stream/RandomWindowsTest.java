@@ -2,7 +2,7 @@ package io.akkord.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.stream.round.Release03;
 import io.akkord.stream.value.WindowResult;
 import io.akkord.stream.value.WindowResult.Timing;
 import java.time.Duration;
@@ -73,38 +73,47 @@ public class RandomWindowsTest extends StreamFixture {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void wholeWindowsAndPanesAddUpWhicheverComeFirst(int seed) {
+    void wholeWindowsOfRelease03AndLaterPanesAddUp(int seed) {
         SplittableRandom random = new SplittableRandom(~seed);
         WindowModel model = WindowModel.random(random, seed % 3 > 0, false);
         Feed feed = Feed.fresh().inBatchesOf(random.nextInt(10, 30));
         Kept sink = Kept.fresh();
 
-        for (int part = 0; part < 4; part++) {
-            model.fill(feed, 15 * part, 15 * part + 15);
-            boolean hasPanes = (part + seed) % 2 == 0;
-            offerVersion(hasPanes ? 4 : 3);
-            StreamOptions options = model.options().withParallelism(random.nextInt(1, 4));
-            (hasPanes ? timed(feed, model.windows()) : plain(feed, model.windows()))
-                    .start("mixed", sink, part < 3 ? options.availableNow() : options.untilEnd())
-                    .await();
-        }
+        int former = 15 * (1 + seed % 3);
+        RecordStream<?> whole = plain(model.fill(feed, 0, former), model.windows());
+        StreamOptions options = model.options().withParallelism(random.nextInt(1, 4));
+        Release03.start(session, "mixed", options.availableNow().pipeline(whole.target("", sink)));
+        streams.attach("mixed").await();
+
+        timed(model.fill(feed, former, 60), model.windows())
+                .start("mixed", sink, options.withParallelism(random.nextInt(1, 4)).untilEnd())
+                .await();
 
         assertThat(WindowModel.byWindow(sink.records())).isEqualTo(WindowModel.byWindow(model.results()));
     }
 
     @Test
-    void aRunningStreamSwitchesToPanesAndGivesTheSameResultsInTheSameOrder() {
+    void aRunningStreamOfRelease03SwitchesToPanesAndGivesTheSameResultsInTheSameOrder() {
         WindowModel model = WindowModel.random(new SplittableRandom(3), true, false);
-        offerVersion(3);
-        List<Object> whole = all(plain(model.fill(Feed.fresh(), 0, 60), model.windows()), model.options());
+        Kept whole = Kept.fresh();
+        Release03.start(
+                session,
+                "whole",
+                model.options()
+                        .untilEnd()
+                        .pipeline(plain(model.fill(Feed.fresh(), 0, 60), model.windows())
+                                .target("", whole)));
+        streams.attach("whole").await();
         Feed feed = model.fill(Feed.fresh(), 0, 30);
         Kept sink = Kept.fresh();
-        StreamHandle stream = plain(feed, model.windows())
-                .start("raised", sink, model.options().withIdleness(Duration.ofHours(1)));
-        pass(1);
-
-        offerVersion(4);
-        pass(20);
+        Release03.start(
+                session,
+                "raised",
+                model.options()
+                        .withIdleness(Duration.ofHours(1))
+                        .pipeline(plain(feed, model.windows()).target("", sink)));
+        StreamHandle stream = streams.attach("raised");
+        pass(21);
         model.fill(feed, 30, 60);
         pass(5);
         assertThat(stream.status().state()).isEqualTo(StreamStatus.State.RUNNING);
@@ -112,10 +121,6 @@ public class RandomWindowsTest extends StreamFixture {
                 .start("raised", sink, model.options().untilEnd())
                 .await();
 
-        assertThat(sink.records()).hasSameSizeAs(model.results()).isEqualTo(whole);
-    }
-
-    private void offerVersion(int version) {
-        cluster.offerOnly(feature -> version > 3 || feature != ClusterFeature.STREAM_OUTBOX);
+        assertThat(sink.records()).hasSameSizeAs(model.results()).isEqualTo(whole.records());
     }
 }

@@ -7,6 +7,7 @@ import io.akkord.storage.testkit.Warnings;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.BatchingSink;
 import io.akkord.stream.connect.Sink;
+import io.akkord.stream.round.Release03;
 import io.akkord.stream.value.SetAside;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -231,15 +231,12 @@ public class SinkOutagesTest extends StreamFixture {
     }
 
     @Test
-    void aRecordThatHasFailedItsSinkAtClusterVersion3CanBeSkippedAfterTheUpgrade() {
-        AtomicBoolean isUpgraded = new AtomicBoolean();
-        cluster.offerOnly(feature -> isUpgraded.get() || feature.isIn(3));
+    void aRecordThatHasFailedItsSinkInRelease03CanBeSkipped() {
+        StreamOptions options = StreamOptions.DEFAULT.availableNow().skippingPoison();
         send(3);
         approved.content().rejects = cents -> cents.equals(1L);
-        StreamOptions options = StreamOptions.DEFAULT.availableNow().skippingPoison();
-        assertThatThrownBy(cents().start("s", approved, options)::await).hasMessageContaining("unlucky");
-
-        isUpgraded.set(true);
+        Release03.start(session, "s", options.pipeline(cents().target("", approved)));
+        assertThatThrownBy(streams.attach("s")::await).hasMessageContaining("unlucky");
 
         assertThat(cents().start("s", approved, options).await().poison()).isEqualTo(1);
         assertThat(approved.records()).containsExactly(0L, 2L);
@@ -332,19 +329,18 @@ public class SinkOutagesTest extends StreamFixture {
     }
 
     @Test
-    void aBatchInDoubtOfClusterVersion3IsDeliveredOnceAfterTheUpgrade() {
-        AtomicBoolean isUpgraded = new AtomicBoolean();
-        cluster.offerOnly(feature -> isUpgraded.get() || feature.isIn(3));
-        assertThatThrownBy(() -> cents().start("s", new Collecting(approved, 2, Duration.ZERO)))
-                .hasMessageContaining("akkord upgrade");
+    void aBatchInDoubtOfRelease03IsDeliveredOnce() {
         Kept sink = Kept.fresh();
-        StreamHandle stream = runningSums(clicks(feed)).start("s", sink);
+        Release03.start(
+                session,
+                "s",
+                StreamOptions.DEFAULT.pipeline(runningSums(clicks(feed)).target("", sink)));
+        StreamHandle stream = streams.attach("s");
         sendEachSecond(2);
         sink.failAfterNewBatch(true);
         sendEachSecond(1);
         assertThatThrownBy(stream::await).hasMessageContaining("after its commit");
 
-        isUpgraded.set(true);
         stream.resume();
         sendEachSecond(2);
 

@@ -23,7 +23,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,17 +82,12 @@ public abstract class StreamFixture {
             getClass().getClassLoader(),
             InlineCodecs.NONE,
             false);
-    boolean hasNewestVersion = true;
+
     final Session session = new InlineSession(cluster);
     protected final Streams streams = Streams.in(session);
 
     @TempDir
     Path directory;
-
-    @BeforeEach
-    void followTheVersion() {
-        cluster.offerOnly(feature -> hasNewestVersion);
-    }
 
     @AfterEach
     void closeSession() {

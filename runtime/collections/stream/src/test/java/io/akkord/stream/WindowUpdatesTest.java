@@ -3,7 +3,6 @@ package io.akkord.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.bag.value.Pair;
 import io.akkord.storage.testkit.Warnings;
 import io.akkord.stream.connect.BatchingSink;
@@ -216,12 +215,6 @@ public class WindowUpdatesTest extends StreamFixture {
                 .hasMessageContaining("session windows cannot have early results");
         assertThatThrownBy(() -> sums(sessions))
                 .hasMessageContaining("session windows cannot have results with a timing");
-
-        cluster.offerOnly(feature -> feature != ClusterFeature.STREAM_OUTBOX);
-        assertThatThrownBy(() -> sums(KEPT).start("old", sink)).hasMessageContainingAll("allowed lateness", "upgrade");
-        cluster.offerOnly(feature -> false);
-        assertThatThrownBy(() -> sums(KEPT).start("older", sink))
-                .hasMessageContainingAll("allowed lateness", "upgrade");
     }
 
     @Test

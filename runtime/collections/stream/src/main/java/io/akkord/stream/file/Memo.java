@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * What a stream remembers of a file. The text has four lines. Workers of cluster version 2 write a modification time as the third
+ * What a stream remembers of a file. The text has four lines. Workers of release 0.2 write a modification time as the third
  * and only compare it, so it holds all that they do not know.
  *
  * @param ready the offset up to which the file can be read at once

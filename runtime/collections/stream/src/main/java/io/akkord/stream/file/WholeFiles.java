@@ -4,13 +4,11 @@ import io.akkord.api.Experimental;
 import io.akkord.storage.Storage;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
-import io.akkord.stream.internal.NewerFeature;
 import io.akkord.stream.internal.source.UntimedSurvey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Reads each file of a directory and its subdirectories as one record. The value of the record has the bytes as they
@@ -31,7 +29,7 @@ import java.util.Optional;
  * @param settleMillis how long a file must stay unchanged, as described for {@link #withSettleTime}
  */
 @Experimental
-public record WholeFiles(Folder folder, long settleMillis) implements Source, NewerFeature {
+public record WholeFiles(Folder folder, long settleMillis) implements Source {
 
     /** Creates a source, rejecting a settle time that is negative or longer than a day. */
     public WholeFiles {
@@ -67,11 +65,6 @@ public record WholeFiles(Folder folder, long settleMillis) implements Source, Ne
     @Override
     public String name() {
         return "whole files " + folder.path();
-    }
-
-    @Override
-    public Optional<String> newerFeature() {
-        return Optional.of("a source of whole files");
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.akkord.stream.jdbc;
 
-import io.akkord.stream.internal.Memos;
 import io.akkord.stream.jdbc.RowsMemo.Counted;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -71,9 +70,7 @@ record ReadCounts(List<Counted> parts, List<Counted> gaps) {
 
     /** If the rows have changed since they were planned, the reader of the batch reports that. */
     private static Counted withChecksum(TablePoll poll, Counted planned) throws SQLException {
-        Counted present = planned.rows() > 0 && Memos.mayHaveChecksums()
-                ? RowsChecksum.count(poll, planned.from(), planned.to())
-                : planned;
+        Counted present = planned.rows() > 0 ? RowsChecksum.count(poll, planned.from(), planned.to()) : planned;
         return present.rows() == planned.rows() ? present : planned;
     }
 

@@ -72,7 +72,7 @@ final class RowsAudit {
         return last.to() != memo.planned().to();
     }
 
-    /** A memo of cluster version 2 has counts for the latest rows only. */
+    /** A memo of release 0.2 has counts for the latest rows only. */
     private boolean needsBaseline() {
         return wasRewound()
                 || (!request.isVersion2()

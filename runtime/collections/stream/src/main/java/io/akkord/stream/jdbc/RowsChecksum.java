@@ -1,6 +1,5 @@
 package io.akkord.stream.jdbc;
 
-import io.akkord.stream.internal.Memos;
 import io.akkord.stream.jdbc.RowsMemo.Counted;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -24,7 +23,7 @@ final class RowsChecksum {
     }
 
     static Counted count(TablePoll poll, long from, long to) throws SQLException {
-        if (from >= to || !Memos.mayHaveChecksums()) {
+        if (from >= to) {
             return new Counted(from, to, poll.count(from, to));
         }
         Optional<String> number = exactNumber(poll);

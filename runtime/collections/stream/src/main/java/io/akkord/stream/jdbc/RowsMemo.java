@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a survey of a growing table leaves for its reader and for the next survey. Workers of cluster version 2 read and write all
+ * What a survey of a growing table leaves for its reader and for the next survey. Workers of release 0.2 read and write all
  * components but the optional ones.
  *
  * @param planned is the range that the survey has returned
@@ -19,7 +19,7 @@ record RowsMemo(OffsetType scale, Counted planned, Horizon horizon, Audit audit,
     /**
      * So many rows are from one offset up to another.
      *
-     * @param sum is their {@link RowsChecksum}. It is empty without rows, and for those that were last counted below cluster version 4
+     * @param sum is their {@link RowsChecksum}. It is empty without rows, and for those that were last counted before release 0.4
      */
     record Counted(
             long from,
@@ -65,7 +65,7 @@ record RowsMemo(OffsetType scale, Counted planned, Horizon horizon, Audit audit,
     }
 
     /**
-     * The rows that were read last, in the form in which workers of cluster version 2 count them again.
+     * The rows that were read last, in the form in which workers of release 0.2 count them again.
      *
      * @param sinceMillis is when the memo was made
      */

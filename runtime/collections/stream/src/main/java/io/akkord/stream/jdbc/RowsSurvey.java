@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  */
 final class RowsSurvey {
 
-    /** @param isVersion2 whether the stream has the format of cluster version 2, whose workers drop the checks from a memo */
+    /** @param isVersion2 whether the stream has the format of release 0.2, whose workers drop the checks from a memo */
     record Request(long millis, boolean isFinal, boolean isVersion2, Consumer<String> blocked, Consumer<String> lost) {}
 
     /** The memo of a split whose place another has taken. */

@@ -3,7 +3,6 @@ package io.akkord.stream.kafka;
 import io.akkord.api.internal.Added;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
-import io.akkord.stream.internal.NewerFeature;
 import io.akkord.stream.internal.source.UntimedSurvey;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,7 +29,7 @@ public record TopicSource(
         Instant start,
         @Added Optional<String> startGroup,
         @Added Optional<String> consumerGroup)
-        implements Source, NewerFeature {
+        implements Source {
 
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
@@ -103,12 +102,6 @@ public record TopicSource(
      */
     public TopicSource withConsumerGroup(String group) {
         return new TopicSource(topic, batchBytes, start, startGroup, Optional.of(group));
-    }
-
-    /** Names the consumer group, if there is one, because it needs cluster version 4. This method is intended for the runtime. */
-    @Override
-    public Optional<String> newerFeature() {
-        return startGroup.or(() -> consumerGroup).map(group -> "the consumer group " + group);
     }
 
     @Override

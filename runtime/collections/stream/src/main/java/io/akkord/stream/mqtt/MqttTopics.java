@@ -3,7 +3,6 @@ package io.akkord.stream.mqtt;
 import io.akkord.storage.Storage;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
-import io.akkord.stream.internal.NewerFeature;
 import io.akkord.stream.internal.source.UntimedSurvey;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,7 +40,7 @@ public record MqttTopics(
         List<String> filters,
         Optional<String> settingsFile,
         Duration retention)
-        implements Source, NewerFeature {
+        implements Source {
 
     private static final Pattern BROKER = Pattern.compile("([\\w.-]+|\\[[0-9a-fA-F:.]+]):[1-9]\\d{0,4}");
     private static final Pattern FILTER = Pattern.compile("(([^/+#\\x00]*|\\+)/)*([^/+#\\x00]*|[+#])");
@@ -131,11 +130,6 @@ public record MqttTopics(
     @Override
     public String describe(Range range) {
         return name();
-    }
-
-    @Override
-    public Optional<String> newerFeature() {
-        return Optional.of("an MQTT source");
     }
 
     @Override

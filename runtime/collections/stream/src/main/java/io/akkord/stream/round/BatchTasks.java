@@ -5,7 +5,6 @@ import io.akkord.api.Parts;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Affinity;
 import io.akkord.stream.connect.Source;
-import io.akkord.stream.internal.AddedValues;
 import io.akkord.stream.internal.job.Edge;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.job.Layout;
@@ -55,32 +54,36 @@ final class BatchTasks {
     private final Map<Integer, ReadTask> readers = new TreeMap<>();
     private final Map<Integer, OperatorTask> operators = new TreeMap<>();
     private final List<Job.Link> feeds;
-    private final Delivery.Gather gather;
     private final WriteTask write;
     private final Watermarks watermarks;
-    private final boolean hasOutbox;
-    private SinkTasks sinks;
+    private final long startMillis;
+    private final OutboxTasks sinks;
 
     private int step;
     private Task<Offsets> offsets;
     private Task<Commit> commit;
     private Task<Receipt> earlierReceipt;
 
-    /** @param parallelism the state is rescaled first if it has another one */
+    /**
+     * @param parallelism the state is rescaled first if it has another one
+     * @param isRepeated whether the round {@linkplain #repeat repeats} a batch
+     */
     BatchTasks(
-            Series series,
+            String stream,
             Job job,
             Checkpoint start,
             int parallelism,
             Task<Offsets> offsets,
-            Task<List<Map<?, ?>>> tables) {
+            Task<List<Map<?, ?>>> tables,
+            long startMillis,
+            boolean isRepeated) {
         this.job = job;
         this.layout = start.layout();
         this.start = start;
         this.parallelism = parallelism;
         this.tables = tables;
         this.offsets = offsets;
-        this.hasOutbox = series.hasOutbox();
+        this.startMillis = startMillis;
         this.commit = start.state().isEmpty() || parallelism == start.parallelism()
                 ? Task.literal(Commit.of(start.state()))
                 : rescaled();
@@ -93,7 +96,7 @@ final class BatchTasks {
                         rules.skipsPoison(),
                         rules.aside().isPresent(),
                         start.life().since(),
-                        AddedValues.unlessFalse(hasOutbox),
+                        Optional.of(true),
                         job.settings().skipped()))
                 .toList();
         job.stages(Stage.Read.class)
@@ -118,10 +121,14 @@ final class BatchTasks {
                                 routings.get(index),
                                 Optional.empty())));
         this.feeds = job.links(Edge.ToSink.class::isInstance);
-        this.gather = new Delivery.Gather(
+        Delivery.Gather gather = new Delivery.Gather(
                 job.outputs().size(), feeds.stream().map(this::feed).toList());
-        this.write = writeTask(series.stream());
-        this.sinks = new SinkTasks.Direct(start, gather, write, this::placed);
+        this.write = writeTask(stream);
+        Map<Integer, Source> sources = new TreeMap<>();
+        readers.values()
+                .forEach(reader -> sources.put(reader.source(), reader.head().source()));
+        StoreTask store = new StoreTask(start.life().folder(), gather, write, sources, isRepeated);
+        this.sinks = new OutboxTasks(job, start, store, this::placed, offsets, startMillis);
         this.earlierReceipt = sinks.receipt();
         this.watermarks = new Watermarks(
                 job.sourceGroups().stream().map(layout::ids).toList(),
@@ -131,7 +138,7 @@ final class BatchTasks {
                         .toList(),
                 rules.idleMillis(),
                 job.settings().maxLagMillis(),
-                AddedValues.unlessFalse(hasOutbox));
+                Optional.of(true));
     }
 
     private Delivery.Feed feed(Job.Link link) {
@@ -170,9 +177,8 @@ final class BatchTasks {
     }
 
     /** Adds batches that are planned when they are due. */
-    void plan(Cadence cadence, long startMillis) {
+    void plan(Cadence cadence) {
         Settings settings = job.settings();
-        useOutbox(startMillis, false);
         BatchPlan.Ending bounded = settings.availableNow() ? BatchPlan.Ending.STOP : BatchPlan.Ending.NONE;
         PlanTask planner = new PlanTask(
                 layout.sources(job),
@@ -189,24 +195,12 @@ final class BatchTasks {
                         write.series(),
                         checkedOutputs(),
                         settings.acceptsDuplicates(),
-                        hasOutbox ? Optional.of(job.allOutputs().size()) : Optional.empty()));
+                        Optional.of(job.allOutputs().size())));
         while (step < cadence.steps()) {
             add(
                     placed(Task.combine(planner, Task.literal(step), offsets, earlierReceipt, tables), 0)
                             .impure(),
                     watermarks);
-        }
-    }
-
-    private void useOutbox(long startMillis, boolean isRepeated) {
-        if (hasOutbox) {
-            Map<Integer, Source> sources = new TreeMap<>();
-            readers.values()
-                    .forEach(
-                            reader -> sources.put(reader.source(), reader.head().source()));
-            StoreTask store = new StoreTask(start.life().folder(), gather, write, sources, isRepeated);
-            sinks = new OutboxTasks(job, start, store, this::placed, offsets, startMillis);
-            earlierReceipt = sinks.receipt();
         }
     }
 
@@ -224,7 +218,6 @@ final class BatchTasks {
 
     /** Adds the last batch of a round without an outbox, if it is not known whether the sinks have it. */
     void repeat(Task<Recovery> origin, Recovery.InDoubt recorded) {
-        useOutbox(recorded.plan().millis(), true);
         operators.replaceAll((stage, operator) -> operator.repeating(recorded.cuts()));
         add(
                 origin.map(Recovery::planInDoubt),
@@ -275,7 +268,7 @@ final class BatchTasks {
         earlierReceipt = sinks.receipt();
         sinks.add(
                 step,
-                new SinkTasks.Computed(
+                new OutboxTasks.Computed(
                         plan,
                         intake,
                         commit,

@@ -14,8 +14,12 @@ import io.akkord.stream.internal.outbox.SinkProgress;
 import io.akkord.stream.internal.outbox.SinkQueue;
 import io.akkord.stream.internal.outbox.StoreTask;
 import io.akkord.stream.internal.outbox.StoredBatch;
+import io.akkord.stream.internal.source.BatchPlan;
+import io.akkord.stream.internal.source.Intake;
 import io.akkord.stream.internal.source.Offsets;
 import io.akkord.stream.internal.task.Commit;
+import io.akkord.stream.internal.task.Delivery;
+import io.akkord.stream.internal.task.Dropped;
 import io.akkord.stream.internal.task.Receipt;
 import io.akkord.stream.internal.task.WriteTask;
 import java.io.IOException;
@@ -30,11 +34,28 @@ import java.util.TreeMap;
  * rounds have left. The batches wait for a sink that is keeping up, which is the backpressure, but not for one that is behind
  * or slow. If a sink falls behind, the round ends, so that the next one can leave it out.
  */
-final class OutboxTasks implements SinkTasks {
+final class OutboxTasks {
     private static final int MAX_BACKLOG_DELIVERIES = 500;
 
     /** A sink that is slow or has failed will leave most of its deliveries unused. */
     private static final int MAX_DOUBTFUL_DELIVERIES = 20;
+
+    /**
+     * The tasks of one batch that its output follows from.
+     *
+     * @param pieces see {@link Delivery.Gather}
+     */
+    record Computed(
+            Task<BatchPlan> plan,
+            Task<Intake> intake,
+            Task<Commit> commit,
+            Task<List<List<Object>>> pieces,
+            Task<List<Dropped>> dropped) {}
+
+    /** Gives a task the worker that has the connections of the sinks. */
+    interface Placing {
+        <T> Task<T> placed(Task<T> task);
+    }
 
     /** Computes the checkpoint at the end of the round. */
     record Close(Map<String, Batching> sinks, Settings settings)
@@ -87,13 +108,12 @@ final class OutboxTasks implements SinkTasks {
         return new Receipt(own.batches(), own.counts(), sinks, own.alarms(), own.passed(), phase);
     }
 
-    @Override
-    public Task<Receipt> receipt() {
+    /** The receipt after the last batch that was added. */
+    Task<Receipt> receipt() {
         return receipt;
     }
 
-    @Override
-    public void add(int step, Computed batch) {
+    void add(int step, Computed batch) {
         Task<Optional<StoredBatch>> output = BatchTasks.recorded(
                 placing.placed(Task.combine(
                         store, batch.plan(), batch.intake(), batch.commit(), batch.pieces(), batch.dropped())),
@@ -106,13 +126,12 @@ final class OutboxTasks implements SinkTasks {
                 .toList();
         receipt = Task.combine(Receipts::next, receipt, output, Task.gather(awaited));
         if (awaited.size() == chains.size()) {
-            // A program of release 0.3 finds the last written batch by this key.
+            // A pause waits for the writes that are under way by this key.
             receipt = BatchTasks.recorded(receipt, RoundKeys.WRITE + step);
         }
     }
 
-    @Override
-    public Task<Checkpoint> checkpoint(Task<Commit> commit, Task<Offsets> offsets) {
+    Task<Checkpoint> checkpoint(Task<Commit> commit, Task<Offsets> offsets) {
         return Task.combine(
                         new Close(Batching.of(job), job.settings()),
                         Task.literal(start),

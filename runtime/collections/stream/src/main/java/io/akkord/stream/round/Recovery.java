@@ -20,6 +20,7 @@ public record Recovery(Checkpoint checkpoint, Offsets offsets, Optional<InDoubt>
 
     public record InDoubt(BatchPlan plan, Intake intake, List<Commit.Cut> cuts) {}
 
+    /** Only rounds of release 0.3 name this operation. */
     public static Offsets offsetsOf(Recovery origin) {
         return origin.offsets;
     }
@@ -34,7 +35,7 @@ public record Recovery(Checkpoint checkpoint, Offsets offsets, Optional<InDoubt>
     }
 
     /**
-     * Returns nothing if these rounds have recorded nothing, or only in the format of cluster version 2.
+     * Returns nothing if these rounds have recorded nothing, or only in the format of release 0.2.
      *
      * @param rounds from the last completed one on
      */

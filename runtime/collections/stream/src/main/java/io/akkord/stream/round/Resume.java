@@ -4,7 +4,6 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Operation1;
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.job.Settings;
 import io.akkord.stream.value.StreamException;
@@ -34,9 +33,7 @@ public record Resume(
 
     /** Runs this on a worker, and waits for it. */
     public void run(SeriesCalls calls) {
-        if (skip.isPresent() && !calls.series().hasOutbox()) {
-            throw new StreamException(ClusterFeature.STREAM_OUTBOX.refusal("skipping a record"));
-        }
+
         String verb = rewindTo.isPresent() ? "rewind" : acceptsLosses ? "accept-loss" : "resume";
         calls.request(verb, this).ifPresent(round -> calls.awaitPrepared(new GraphId(round)));
     }
@@ -60,6 +57,6 @@ public record Resume(
     static StreamException needsProgram() {
         return new StreamException(
                 "the stream has not stored its latest program, because it was stopped before it could, or still has the"
-                        + " format of cluster version 2; start it from its program");
+                        + " format of release 0.2; start it from its program");
     }
 }

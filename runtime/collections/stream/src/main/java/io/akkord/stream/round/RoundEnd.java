@@ -22,7 +22,7 @@ import java.util.Optional;
  * The last task of a round. It submits the next round, and deletes the graphs and files that are no longer needed.
  *
  * @param cleaned a hash of the snapshots at the last clean-up. Files only become garbage when these change
- * @param takeover see {@link RoundGraph#takeover}; it is empty below cluster version 4
+ * @param takeover see {@link RoundGraph#takeover}; it is empty in a round of release 0.3
  */
 public record RoundEnd(
         String stream,

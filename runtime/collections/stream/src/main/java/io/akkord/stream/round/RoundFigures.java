@@ -82,7 +82,7 @@ public record RoundFigures(long read, long millis) implements Operation2<Checkpo
      * Computes the other figures, and tells the sources how far the stream has come.
      *
      * @param tables the names of the stream's lookup tables
-     * @param job is empty below cluster version 4, as is the number of the {@linkplain RoundGraph#takeover takeover}
+     * @param job is empty in a round of release 0.3, as is the number of the {@linkplain RoundGraph#takeover takeover}
      */
     public record Details(
             List<String> tables,

@@ -28,23 +28,24 @@ public record RoundGraph(Series series, long number, long takeover, Job job, Tas
         this(series, number, takeover, job, BatchTasks.recorded(Task.literal(job), RoundKeys.JOB));
     }
 
-    private Optional<Long> recordedTakeover() {
-        return Optional.of(takeover).filter(any -> series.hasOutbox());
-    }
-
     /** The first round of a program that takes the stream over. It records where it starts. */
     Graph first(Recovery origin, Cadence cadence) {
         Task<Recovery> recorded = BatchTasks.recorded(Task.literal(origin), RoundKeys.ORIGIN);
-        Task<Offsets> offsets = series.hasOutbox()
-                ? Task.combine(Recovery::offsetsAfterJob, recorded, program)
-                : recorded.map(Recovery::offsetsOf);
+        Task<Offsets> offsets = Task.combine(Recovery::offsetsAfterJob, recorded, program);
         Checkpoint start = origin.checkpoint();
         if (origin.inDoubt().isEmpty()) {
             return following(start, origin.offsets(), offsets, cadence, 0);
         }
         // An operator that has much to do cuts its work by partition, so the batch keeps its parallelism.
         BatchTasks batches = new BatchTasks(
-                series, job, start, start.parallelism(), offsets, LookupTables.load(series.session(), job.tables()));
+                series.stream(),
+                job,
+                start,
+                start.parallelism(),
+                offsets,
+                LookupTables.load(series.session(), job.tables()),
+                origin.inDoubt().get().plan().millis(),
+                true);
         batches.repeat(recorded, origin.inDoubt().get());
         return preparing(batches.checkpoint(), batches.offsets(), RoundStart.of(start, origin.offsets()));
     }
@@ -54,14 +55,20 @@ public record RoundGraph(Series series, long number, long takeover, Job job, Tas
         // An idle round would load its tables long before it needs them.
         List<String> tables = cadence.isIdle() ? List.of() : job.tables();
         BatchTasks batches = new BatchTasks(
-                series, job, start, job.settings().parallelism(), offsets, LookupTables.load(series.session(), tables));
-        batches.plan(
-                cadence, Math.max(known.pace().checkedMillis(), start.outbox().millis()));
+                series.stream(),
+                job,
+                start,
+                job.settings().parallelism(),
+                offsets,
+                LookupTables.load(series.session(), tables),
+                Math.max(known.pace().checkedMillis(), start.outbox().millis()),
+                false);
+        batches.plan(cadence);
         return graph(
                 batches.checkpoint(),
                 batches.offsets(),
                 new RoundEnd(
-                        series.stream(), number, cadence, RoundStart.of(start, known), cleaned, recordedTakeover()),
+                        series.stream(), number, cadence, RoundStart.of(start, known), cleaned, Optional.of(takeover)),
                 Optional.of(batches).filter(any -> start.outbox().isFull(job.settings())));
     }
 
@@ -70,7 +77,7 @@ public record RoundGraph(Series series, long number, long takeover, Job job, Tas
         return graph(
                 checkpoint.map(Checkpoint::restarted),
                 offsets.map(Offsets::resumed),
-                new RoundEnd(series.stream(), number, Cadence.PREPARING, start, 0, recordedTakeover()),
+                new RoundEnd(series.stream(), number, Cadence.PREPARING, start, 0, Optional.of(takeover)),
                 Optional.empty());
     }
 
@@ -92,10 +99,7 @@ public record RoundGraph(Series series, long number, long takeover, Job job, Tas
         outputs.put(
                 StreamDetails.OUTPUT,
                 Task.combine(
-                                new RoundFigures.Details(
-                                        job.tables(),
-                                        Optional.of(job).filter(any -> series.hasOutbox()),
-                                        end.takeover()),
+                                new RoundFigures.Details(job.tables(), Optional.of(job), end.takeover()),
                                 checkpoint,
                                 offsets)
                         .withRetry(Retries.PATIENTLY)

@@ -14,7 +14,6 @@ import io.akkord.api.Sharing;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.api.internal.stream.PauseFence;
 import io.akkord.stream.value.StreamException;
@@ -52,11 +51,6 @@ public record Series(Session session, String stream, boolean isInTask) {
 
     public static GraphId id(String stream, long number) {
         return new GraphId(StandingGraphs.ofStream(stream) + String.format(Locale.ROOT, "%010d", number));
-    }
-
-    /** Whether new rounds store their output. */
-    boolean hasOutbox() {
-        return RuntimeSession.of(session).supports(ClusterFeature.STREAM_OUTBOX);
     }
 
     long numberOf(GraphStatus round) {
@@ -247,9 +241,7 @@ public record Series(Session session, String stream, boolean isInTask) {
             // An operator changes the older round first, so reading it second never gives older values.
             Sharing inherited = Sharing.of(Results.await(next.status()));
             GraphStatus own = Results.await(session.attach(id(stream, number)).status());
-            if (!own.state().isFinal()
-                    && !Sharing.of(own).equals(inherited)
-                    && RuntimeSession.of(session).supports(ClusterFeature.ALLOCATION)) {
+            if (!own.state().isFinal() && !Sharing.of(own).equals(inherited)) {
                 StandingGraphs.reassignRound(
                         next,
                         Sharing.of(own).orElse(Sharing.NONE.withPriority(0).withWeight(1)),

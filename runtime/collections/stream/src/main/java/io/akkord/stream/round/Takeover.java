@@ -4,9 +4,9 @@ import io.akkord.api.AkkordException;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.compat.LegacyStream;
+import io.akkord.stream.internal.compat.Progress;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.job.Layout;
 import io.akkord.stream.internal.job.Pipeline;
@@ -37,7 +37,11 @@ public final class Takeover {
 
     private Takeover(Series series, Function<Boolean, Job> compiler, Optional<Pipeline> pipeline) {
         this.series = series;
-        this.compiler = compiler.andThen(job -> supported(series, job));
+        this.compiler = compiler.andThen(job -> {
+            // Refuses a sink whose limits are invalid.
+            Batching.of(job);
+            return job;
+        });
         this.pipeline = pipeline;
         this.fit = new FitCheck(series);
     }
@@ -50,14 +54,6 @@ public final class Takeover {
     /** Takes the stream over with the job that it has stored. */
     static Takeover by(Series series, Job stored) {
         return new Takeover(series, shares -> stored, Optional.empty());
-    }
-
-    private static Job supported(Series series, Job job) {
-        job.newerFeature().filter(any -> !series.hasOutbox()).ifPresent(feature -> {
-            throw new StreamException(ClusterFeature.STREAM_OUTBOX.refusal(feature));
-        });
-        Batching.of(job);
-        return job;
     }
 
     public void start() {
@@ -95,9 +91,9 @@ public final class Takeover {
         Optional<Recovery> stored = Recovery.of(series.recent(rounds));
         if (stored.isEmpty()) {
             LegacyStream legacy = new LegacyStream(series, rounds);
-            if (legacy.progress().isPresent() || !legacy.mayConvert()) {
-                pipeline.ifPresent(own -> supported(series, own.compile(false)));
-                return legacy.tryStart(pipeline.orElseThrow(Resume::needsProgram));
+            Optional<Progress> progress = legacy.progress();
+            if (progress.isPresent()) {
+                return legacy.tryStart(pipeline.orElseThrow(Resume::needsProgram), progress.get());
             }
         }
         Recovery from = stored.orElseGet(() -> new Recovery(
@@ -181,15 +177,13 @@ public final class Takeover {
 
     private GraphId recordRewind(Instant time) {
         try {
-            LegacyStream legacy = new LegacyStream(series, series.rounds());
+
             if (compiler.apply(true).stages(Stage.Read.class).values().stream()
                     .anyMatch(stage -> stage.head().time().isEmpty())) {
                 throw new StreamException(
                         "its records have the time at which they are read; use json or read, with the records' own times");
             }
-            if (!legacy.mayConvert()) {
-                return legacy.rewind(pipeline.orElseThrow(Resume::needsProgram), time);
-            }
+
             // The first call only checks. Until it is paused, the stream reads on and its sinks change their state.
             rewound(time, 0);
             return series.replace(number -> rewound(time, number));

@@ -5,7 +5,6 @@ import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
-import io.akkord.stream.internal.Memos;
 import io.akkord.stream.internal.files.FileContent;
 import io.akkord.stream.internal.source.UntimedSurvey;
 import io.akkord.stream.value.StreamException;
@@ -36,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One split of {@link CsvFiles}. Its memo has the version of the file and, once the file has rested, the number of rows in each of its
- * partitions, so that a batch parses only those that it needs. From cluster version 4, its {@link FileContent} follows these numbers.
+ * partitions, so that a batch parses only those that it needs. Since release 0.4, its {@link FileContent} follows these numbers.
  */
 record CsvFile(StoredFile file, CsvOptions options) {
 
@@ -99,7 +98,7 @@ record CsvFile(StoredFile file, CsvOptions options) {
     }
 
     private Range counted(boolean isFinal) throws IOException {
-        String content = Memos.mayHaveChecksums() ? CONTENT + FileContent.read(file) : "";
+        String content = CONTENT + FileContent.read(file);
         List<Long> counts = count(isFinal);
         return new Range(
                 file.url(),

@@ -8,8 +8,6 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.api.Sharing;
 import io.akkord.api.StandingGraphs;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.api.internal.RuntimeSession;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.Connector;
 import io.akkord.cluster.cli.journal.ClusterBackupSource;
@@ -438,8 +436,6 @@ public class StreamCommandsTest {
         Files.move(backup.resolve("checkpoints/.code"), home.resolve("checkpoints/.code"));
         assertThat(node.akkord().attach("order", Long.class).await()).isEqualTo(100_008);
         awaitSum("saved", 435);
-        assertThat(RuntimeSession.of(node.akkord()).supports(ClusterFeature.ATTRIBUTES))
-                .isTrue();
         assertThat(journal(ExitCode.DAMAGED, restore + "-again")).contains("nothing was restored");
 
         done("ada", "pause", "saved");

@@ -46,7 +46,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Converts a stream of cluster version 2. Its round first repeats the recorded batches under the rules that they were recorded with.
+ * Converts a stream of release 0.2. Its round first repeats the recorded batches under the rules that they were recorded with.
  * The stream keeps its mark and its batch numbers, so sinks see no duplicates.
  *
  * @param sources the new id of each source, in the order of the former numbers

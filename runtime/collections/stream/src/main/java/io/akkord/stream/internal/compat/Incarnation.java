@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.compat;
 
-import io.akkord.stream.internal.IncarnationIds;
 import java.util.Map;
 
 /**
@@ -12,10 +11,6 @@ import java.util.Map;
  * @param firstNew by split, the first offset that no earlier life has read
  */
 public record Incarnation(String mark, String shape, long since, Map<String, Long> firstNew) {
-
-    public static Incarnation first(String shape) {
-        return new Incarnation(IncarnationIds.next(), shape, Progress.NO_TIME, Map.of());
-    }
 
     public long firstNew(Batch.Slice slice) {
         return firstNew.getOrDefault(slice.key(), Long.MIN_VALUE);

@@ -17,11 +17,6 @@ public record IntervalJoin(long withinMillis) implements Operator {
     }
 
     @Override
-    public long reachMillis() {
-        return withinMillis;
-    }
-
-    @Override
     public Open open() {
         return new Open() {
             @Override

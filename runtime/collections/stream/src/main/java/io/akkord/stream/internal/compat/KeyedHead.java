@@ -3,5 +3,5 @@ package io.akkord.stream.internal.compat;
 import io.akkord.stream.plan.Head;
 import java.util.List;
 
-/** A keyed operator of a stream of cluster version 2. */
+/** A keyed operator of a stream of release 0.2. */
 public record KeyedHead(List<Head.Input> inputs, Operator operator) implements Head {}

@@ -1,18 +1,14 @@
 package io.akkord.stream.internal.compat;
 
-import io.akkord.api.Graph;
 import io.akkord.api.Parts;
 import io.akkord.api.Session;
-import io.akkord.api.StreamFigures;
 import io.akkord.api.Task;
 import io.akkord.stream.plan.Branch;
 import io.akkord.stream.plan.Head;
 import io.akkord.stream.plan.Rules;
 import io.akkord.stream.round.Retries;
 import io.akkord.stream.round.Series;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,20 +17,14 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The tasks of a round of cluster version 2. Its outputs are what the next one begins with. */
+/** Builds the tasks that repeat the recorded batches of a stream of release 0.2, from the outputs of its last completed round. */
 final class LegacyGraph {
 
     static final String ORIGIN = "origin";
     static final String PLAN = "plan-";
     static final String WRITE = "write-";
     static final String PROGRESS = "progress";
-    private static final String TALLY = "tally";
-
-    /** What a round lasts, and so what is read again when it fails, unless its batches are further apart. */
-    private static final long ROUND_MILLIS = 10_000;
-
-    private static final int MOST_STEPS = 100;
-    private static final int STEPS_IN_A_HURRY = 10;
+    static final String TALLY = "tally";
 
     private final Session session;
     private final Round round;
@@ -52,32 +42,16 @@ final class LegacyGraph {
                 .toList();
     }
 
-    static Graph of(Session session, Round round, Unfinished unfinished) {
-        return new LegacyGraph(session, round).build(unfinished);
-    }
-
     /** Where a stream stands after some batches. The states are those of each keyed stage, by the index of the stage. */
-    record Outcome(
-            Task<Progress> first,
-            Task<Progress> progress,
-            Task<Tally> tally,
-            Map<Integer, List<Task<KeyedState>>> states) {}
+    record Outcome(Task<Progress> progress, Task<Tally> tally, Map<Integer, List<Task<KeyedState>>> states) {}
 
     /** Repeats the recorded batches, and plans no others. */
     static Outcome repeat(Session session, Round round, Unfinished unfinished) {
-        return new LegacyGraph(session, round)
-                .batches(unfinished, unfinished.batches().size());
+        return new LegacyGraph(session, round).batches(unfinished);
     }
 
     static String stateOutput(int stage, int lane) {
         return "state-" + stage + "-" + lane;
-    }
-
-    /** A round of no batches, no state and no successor, with which a later life begins. */
-    static Graph beginning(Session session, String stream, Program program, Progress origin) {
-        Task<Progress> progress = Task.literal(origin);
-        return new Graph(new LegacyGraph(session, new Round(stream, origin.life(), 0, 0, false, program))
-                .outputs(progress, progress, Task.literal(Tally.NONE)));
     }
 
     /** The tasks of a branch, batch after batch. */
@@ -172,23 +146,19 @@ final class LegacyGraph {
         return stage;
     }
 
-    private Outcome batches(Unfinished unfinished, int steps) {
+    private Outcome batches(Unfinished unfinished) {
         Program program = round.program();
-        Planning planning = new Planning(program.sources(), rules.ends());
         Progress.Advance advance = new Progress.Advance(rules.latenessMillis(), rules.idleMillis());
         Writing writing = new Writing(
                 round.stream() + "-" + round.life().mark(), program.sink(), rules.aside(), unfinished.firstUnwritten());
         Task<Progress> progress = inherited(
                 PROGRESS, Progress.class, () -> recorded(unfinished.origin().orElseThrow(), ORIGIN));
         Task<Tally> tally = inherited(TALLY, Tally.class, () -> Task.literal(Tally.NONE));
-        Task<Progress> first = progress;
         Task<Tally> tallyBefore = tally;
 
-        for (int step = 0; step < steps; step++) {
-            Task<Batch> batch = step < unfinished.batches().size()
-                    ? Task.combine(
-                            Planning::again, Task.literal(unfinished.batches().get(step)), progress, tallyBefore)
-                    : Task.combine(planning, progress, due(step), tallyBefore);
+        for (int step = 0; step < unfinished.batches().size(); step++) {
+            Task<Batch> batch = Task.combine(
+                    Planning::again, Task.literal(unfinished.batches().get(step)), progress, tallyBefore);
             Task<Batch> planned =
                     batch.withRetry(Retries.OUTSIDE).impure().checkpointed().withKey(PLAN + step);
             only(Readers.class).forEach(readers -> readers.step(planned));
@@ -211,46 +181,7 @@ final class LegacyGraph {
         }
         Map<Integer, List<Task<KeyedState>>> states = new TreeMap<>();
         only(Keepers.class).forEach(keepers -> states.put(keepers.index, keepers.states));
-        return new Outcome(first, progress, tally, states);
-    }
-
-    private Graph build(Unfinished unfinished) {
-        int steps = Math.max(steps(), unfinished.batches().size());
-        Outcome end = batches(unfinished, steps);
-        Map<String, Task<?>> outputs = outputs(end.first(), end.progress(), end.tally());
-        // A timer also in a hurry: an inline session would run each round on the stack of the one before.
-        Task<Object> due = round.hurries() ? loosely(Task.after(Duration.ofMillis(1))) : due(steps);
-        outputs.put(
-                "next",
-                Task.combine(round, end.progress(), end.tally(), due)
-                        .withRetry(Retries.PATIENTLY)
-                        .effect());
-        return new Graph(outputs);
-    }
-
-    private Map<String, Task<?>> outputs(Task<Progress> first, Task<Progress> progress, Task<Tally> tally) {
-        Map<String, Task<?>> outputs = new LinkedHashMap<>();
-        outputs.put(PROGRESS, progress);
-        outputs.put(TALLY, tally);
-        outputs.put(StreamFigures.OUTPUT, Task.combine(Progress::figures, first, progress, tally));
-        for (Keepers keepers : only(Keepers.class)) {
-            IntStream.range(0, rules.lanes())
-                    .forEach(lane -> outputs.put(stateOutput(keepers.index, lane), keepers.states.get(lane)));
-        }
-        return outputs;
-    }
-
-    private int steps() {
-        return round.hurries()
-                ? STEPS_IN_A_HURRY
-                : (int) Math.max(1, Math.min(MOST_STEPS, ROUND_MILLIS / rules.everyMillis()));
-    }
-
-    private Task<Object> due(int step) {
-        return loosely(
-                round.hurries() || step == 0
-                        ? Task.literal(step)
-                        : Task.after(Duration.ofMillis(step * rules.everyMillis())));
+        return new Outcome(progress, tally, states);
     }
 
     private <T> Task<T> inherited(String output, Class<T> type, Supplier<Task<T>> first) {

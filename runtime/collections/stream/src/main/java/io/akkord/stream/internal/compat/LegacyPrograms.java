@@ -2,7 +2,6 @@ package io.akkord.stream.internal.compat;
 
 import io.akkord.api.Operation;
 import io.akkord.api.Portable;
-import io.akkord.stream.internal.NewerFeature;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.job.Pipeline;
 import io.akkord.stream.internal.job.Settings;
@@ -20,7 +19,7 @@ import io.akkord.stream.value.StreamException;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Translates between pipelines and the programs of cluster version 2. */
+/** Translates between pipelines and the programs of release 0.2. */
 final class LegacyPrograms {
 
     private LegacyPrograms() {}
@@ -59,9 +58,8 @@ final class LegacyPrograms {
     }
 
     static StreamException tooNew(String feature) {
-        return new StreamException(
-                "a stream in the format of cluster version 2 cannot have " + feature
-                        + ". Run \"akkord upgrade\" when all nodes have this release, and start an existing stream once with its former program");
+        return new StreamException("it still has the format of release 0.2, and so cannot have " + feature
+                + "; start it once with its former program, which converts it");
     }
 
     private static Branch translate(Branch branch, UnaryOperator<Head> heads) {
@@ -126,8 +124,7 @@ final class LegacyPrograms {
         if (operator instanceof TimeJoin join && join.outerSides() == 0) {
             return new IntervalJoin(join.withinMillis());
         }
-        throw tooNew(
-                operator instanceof NewerFeature newer ? newer.newerFeature().orElseThrow() : operator.shape());
+        throw tooNew("an operator or an option that came later (" + operator.shape() + ")");
     }
 
     @SuppressWarnings("unchecked") // only the type arguments differ

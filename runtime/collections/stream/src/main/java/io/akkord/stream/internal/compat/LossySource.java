@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Lets the batches that cluster version 2 has recorded be repeated after an operator has accepted that their records are lost. */
+/** Lets the batches that release 0.2 has recorded be repeated after an operator has accepted that their records are lost. */
 public record LossySource(Source source) implements Source {
 
     @Override

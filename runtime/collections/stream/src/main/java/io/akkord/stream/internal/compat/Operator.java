@@ -34,8 +34,5 @@ public interface Operator {
     /** Whether a record that is behind the watermark would make it wrong. */
     boolean refusesLate();
 
-    /** How long before a result its records can be. */
-    long reachMillis();
-
     Open open();
 }

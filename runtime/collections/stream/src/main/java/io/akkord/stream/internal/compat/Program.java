@@ -18,19 +18,8 @@ public record Program(List<Branch> branches, Sink<Object> sink, Rules rules) {
                 .toList();
     }
 
-    /** Whether each record says its time itself, and so has the same when it is read again. */
-    public boolean hasEventTimes() {
-        return heads().noneMatch(
-                        head -> head instanceof Head.Read read && read.time().isEmpty());
-    }
-
     public boolean refusesLate() {
         return operators().anyMatch(Operator::refusesLate);
-    }
-
-    /** How long before a result its records can be, at most. */
-    public long reachMillis() {
-        return operators().mapToLong(Operator::reachMillis).sum();
     }
 
     /** For people. Offsets and state fit all programs that say the same. */

@@ -58,10 +58,6 @@ public record Progress(
     /** What a reader has seen: how many records, and what each split has had with them. */
     public record Seen(long records, Map<String, SplitHistory> splits) {}
 
-    public static Progress origin(Incarnation life, long millis) {
-        return new Progress(life, 0, millis, 0, NO_TIME, NO_TIME, NO_TIME, Map.of());
-    }
-
     public boolean hasEnded() {
         return closed == Long.MAX_VALUE;
     }

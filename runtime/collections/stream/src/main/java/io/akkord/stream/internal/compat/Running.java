@@ -19,11 +19,6 @@ public record Running(long expiryMillis, Portable<Operation2<Object, Object, Obj
     }
 
     @Override
-    public long reachMillis() {
-        return ENDLESS;
-    }
-
-    @Override
     public Open open() {
         Operation2<Object, Object, Object> function = reduce.get();
         return Stateful.open(expiryMillis, (key, before, value) -> {

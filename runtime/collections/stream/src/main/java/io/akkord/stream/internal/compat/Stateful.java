@@ -21,11 +21,6 @@ public record Stateful(long expiryMillis, Portable<Operation2<Optional<Object>, 
     }
 
     @Override
-    public long reachMillis() {
-        return ENDLESS;
-    }
-
-    @Override
     public Open open() {
         Operation2<Optional<Object>, Object, Pair<Object, Object>> step = function.get();
         return open(expiryMillis, (key, state, record) -> step.apply(state, record));

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What rounds of cluster version 2 that did not complete have recorded, and the next one has to do in the same way.
+ * What rounds of release 0.2 that did not complete have recorded, and the next one has to do in the same way.
  *
  * @param origin of a stream of which no round has completed
  * @param batches that follow the last completed round

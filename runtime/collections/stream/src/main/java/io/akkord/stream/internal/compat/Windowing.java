@@ -28,11 +28,6 @@ public record Windowing(long sizeMillis, long slideMillis, Portable<Operation2<O
     }
 
     @Override
-    public long reachMillis() {
-        return slideMillis == 0 ? ENDLESS : sizeMillis;
-    }
-
-    @Override
     public Open open() {
         Operation2<Object, Object, Object> function = reduce.get();
         return new Open() {

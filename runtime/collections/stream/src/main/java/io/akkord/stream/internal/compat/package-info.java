@@ -1,5 +1,5 @@
 /**
- * The stream engine of release 0.2, which runs streams at cluster version 2 and converts them afterwards. Stored graphs
+ * The stream engine of release 0.2, which ends the rounds that it began, and converts their streams. Stored graphs
  * depend on its behavior. Only {@code Takeover} uses this package, from any thread.
  */
 @NullMarked

@@ -1,13 +1,10 @@
 package io.akkord.stream.internal.job;
 
-import io.akkord.stream.connect.BatchingSink;
 import io.akkord.stream.connect.Sink;
-import io.akkord.stream.internal.NewerFeature;
 import io.akkord.stream.plan.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -122,26 +119,6 @@ public record Job(List<Stage> stages, List<Output> outputs, Settings settings) {
                 .flatMap(step -> step instanceof Step.Lookup lookup ? Stream.of(lookup.table()) : Stream.empty())
                 .distinct()
                 .toList();
-    }
-
-    /** Names something that the job uses and that needs cluster version 4. */
-    public Optional<String> newerFeature() {
-        Stream<Object> parts = Stream.concat(
-                stages.stream()
-                        .map(stage -> stage instanceof Stage.Keyed keyed
-                                ? keyed.operator()
-                                : ((Stage.Read) stage).head().source()),
-                allOutputs().stream().map(Output::sink));
-        return parts.flatMap(part -> newerFeatureOf(part).stream())
-                .findFirst()
-                .or(() -> settings.outboxLimit().map(limit -> "a limit of the outbox"))
-                .or(() -> settings.skipped().map(ids -> "skipping a record"));
-    }
-
-    private static Optional<String> newerFeatureOf(Object part) {
-        return part instanceof NewerFeature newer
-                ? newer.newerFeature()
-                : Optional.of("a sink that splits or combines batches").filter(any -> part instanceof BatchingSink);
     }
 
     /** How much earlier than a result its records can be. */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * What a stream remembers of its program, in order to match the next one with its offsets and state.
  *
  * @param nodes has one for each stage of the job, in the same order
- * @param shares as in {@link Pipeline#compile}. Cluster version 2 read a source once for each branch that used it, and a converted
+ * @param shares as in {@link Pipeline#compile}. Release 0.2 read a source once for each branch that used it, and a converted
  *     stream that did so keeps these separate offsets
  */
 public record Layout(List<Node> nodes, int nextId, boolean shares) {

@@ -1,12 +1,10 @@
 package io.akkord.stream.internal.operator;
 
-import io.akkord.stream.internal.NewerFeature;
 import io.akkord.stream.internal.state.PartitionState;
 import io.akkord.stream.internal.time.Watermark;
-import java.util.Optional;
 
 /** Gives an operator its records when they are read. The state has the same shape as without this choice. */
-public record ArrivalOrder(KeyedOperator unordered) implements KeyedOperator, NewerFeature {
+public record ArrivalOrder(KeyedOperator unordered) implements KeyedOperator {
 
     public static ArrivalOrder of(KeyedOperator operator) {
         if (!(operator instanceof Processing || operator instanceof StateMapping)) {
@@ -14,11 +12,6 @@ public record ArrivalOrder(KeyedOperator unordered) implements KeyedOperator, Ne
                     + " process, mapWithState or a running reduce");
         }
         return new ArrivalOrder(operator);
-    }
-
-    @Override
-    public Optional<String> newerFeature() {
-        return Optional.of("the order of arrival");
     }
 
     @Override

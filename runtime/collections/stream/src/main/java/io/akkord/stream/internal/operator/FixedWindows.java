@@ -43,7 +43,7 @@ public record FixedWindows(long sizeMillis, long slideMillis, Portable<Operation
     }
 
     @Override
-    public KeyedOperator atVersion4() {
+    public KeyedOperator withPanes() {
         return slideMillis == sizeMillis ? this : PanedWindows.of(this);
     }
 

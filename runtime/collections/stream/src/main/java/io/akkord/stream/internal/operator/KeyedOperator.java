@@ -69,7 +69,7 @@ public sealed interface KeyedOperator
         /** When the batch was planned. */
         long clockMillis();
 
-        /** Whether the cluster has version 4, so that the state may hold what release 0.3 cannot read. */
+        /** Whether the round stores its output, as all do that release 0.3 did not begin. */
         boolean hasOutbox();
     }
 
@@ -142,8 +142,8 @@ public sealed interface KeyedOperator
         return false;
     }
 
-    /** The operator that sends the records if the cluster has version 4. */
-    default KeyedOperator atVersion4() {
+    /** The operator that sends the records in a round with an outbox. */
+    default KeyedOperator withPanes() {
         return this;
     }
 

@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.operator;
 
-import io.akkord.stream.internal.NewerFeature;
 import io.akkord.stream.internal.state.PartitionState;
 import io.akkord.stream.internal.time.Event;
 import io.akkord.stream.internal.time.Watermark;
@@ -24,15 +23,10 @@ public record PanedWindows(
         long earlyMillis,
         boolean hasTiming,
         long horizon)
-        implements KeyedOperator, NewerFeature {
+        implements KeyedOperator {
 
     public static PanedWindows of(FixedWindows plain) {
         return new PanedWindows(plain, Optional.empty(), 0, 0, false, Watermark.NO_TIME);
-    }
-
-    @Override
-    public Optional<String> newerFeature() {
-        return Optional.of("a window with allowed lateness, early results, a timing or a time zone");
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.akkord.stream.internal.operator;
 
 import io.akkord.api.Operation2;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.bag.value.Pair;
 import io.akkord.stream.internal.state.PartitionState;
 import io.akkord.stream.internal.state.StateEntry;
@@ -144,7 +143,8 @@ final class ProcessCall implements ProcessContext<Object, Object> {
             throw Processing.noTimerFunction();
         }
         if (!out.hasOutbox()) {
-            throw new StreamException(ClusterFeature.STREAM_OUTBOX.refusal("a processing-time timer"));
+            throw new StreamException(
+                    "a round that release 0.3 began cannot set a processing-time timer; resume the stream, which converts it");
         }
         clockTimer.ifPresent(own -> requireLater(Instant.ofEpochMilli(own), at));
         if (timers != Timers.IGNORED) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param groups the ids of the sources that share a watermark
  * @param byClock the ids of the sources whose records have the time at which they are read
  * @param maxLagMillis is negative if the watermarks of other sources do not follow the clock
- * @param reportsSilence is empty below cluster version 4, where a batch must have the same results on nodes of release 0.3
+ * @param reportsSilence is empty in a round of release 0.3, whose batches must keep their results
  */
 public record Watermarks(
         List<List<Integer>> groups,

@@ -34,9 +34,6 @@ import org.rocksdb.WriteOptions;
 
 /** Holds a partition in RocksDB, in the worker's scratch folder. It is a cache, so it has no write-ahead log. */
 final class RocksStore implements SortedStore {
-    /** The newest format that workers of release 0.3 read, as they must during a rolling upgrade and after a rollback. */
-    private static final int TABLE_FORMAT = 6;
-
     private static final long MIN_CACHE_BYTES = 32L << 20;
     private static final long MAX_CACHE_BYTES = 2L << 30;
 
@@ -80,10 +77,8 @@ final class RocksStore implements SortedStore {
                     .setLevel0FileNumCompactionTrigger(6)
                     .setCompressionType(CompressionType.LZ4_COMPRESSION)
                     .setWriteBufferManager(new WriteBufferManager(bytes / 2, cache))
-                    .setTableFormatConfig(new BlockBasedTableConfig()
-                            .setFormatVersion(TABLE_FORMAT)
-                            .setBlockCache(cache)
-                            .setFilterPolicy(new BloomFilter(10)))
+                    .setTableFormatConfig(
+                            new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(new BloomFilter(10)))
                     .setMaxManifestFileSize(256 << 10)
                     .setAvoidFlushDuringShutdown(true)
                     .setAllowFAllocate(false)

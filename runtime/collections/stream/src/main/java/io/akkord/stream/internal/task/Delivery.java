@@ -54,7 +54,7 @@ public record Delivery(List<List<Object>> records, Dropped dropped) {
             return records.stream().map(OutputRecords.Builder::build).toList();
         }
 
-        /** Below cluster version 4, readers send plain records. */
+        /** In a round of release 0.3, readers send plain records. */
         private static void add(Object read, OutputRecords.Builder output) {
             if (read instanceof OutputRecords run) {
                 output.addAll(run);

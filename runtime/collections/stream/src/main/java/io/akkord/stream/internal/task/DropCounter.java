@@ -77,7 +77,7 @@ final class DropCounter {
             example = Origin.example(record);
         }
         if (routing.keepsDropped()) {
-            kept.add(routing.transferable(record));
+            kept.add(record);
         }
     }
 

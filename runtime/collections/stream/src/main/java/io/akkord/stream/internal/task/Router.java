@@ -176,7 +176,7 @@ final class Router {
             this.edge = edge;
             this.key = edge.key().get();
             this.value = edge.value().get();
-            KeyedOperator operator = routing.hasOutbox() ? edge.operator().atVersion4() : edge.operator();
+            KeyedOperator operator = routing.hasOutbox() ? edge.operator().withPanes() : edge.operator();
             this.sender = operator.sender(
                     edge.stage(),
                     event -> partitions
@@ -201,7 +201,7 @@ final class Router {
                                 made.get(i),
                                 made.get(i + 1)),
                         () -> routing.keepsDropped()
-                                ? Optional.of(routing.transferable(origin.describe(SetAside.Kind.LATE, "")))
+                                ? Optional.of(origin.describe(SetAside.Kind.LATE, ""))
                                 : Optional.empty());
             }
             return made.isEmpty() || time == position.time()

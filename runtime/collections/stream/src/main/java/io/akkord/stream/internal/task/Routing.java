@@ -3,7 +3,6 @@ package io.akkord.stream.internal.task;
 import io.akkord.api.internal.Added;
 import io.akkord.stream.internal.job.Edge;
 import io.akkord.stream.internal.source.Intake;
-import io.akkord.stream.value.SetAside;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,7 +11,7 @@ import java.util.Optional;
  *
  * @param tables the names of the stream's lookup tables
  * @param since sinks get nothing before this time, to which the stream was rewound
- * @param outbox is present if the cluster has version 4, so that records for sinks keep their times and origins
+ * @param outbox is empty in a round of release 0.3, whose records for sinks lose their times and origins
  * @param skipped the identifiers of the records that an operator has skipped
  */
 public record Routing(
@@ -38,13 +37,6 @@ public record Routing(
     /** The part that holds the records of an edge for a partition. A sink has only partition 0. */
     public int part(int edge, int partition) {
         return 2 + edges.subList(0, edge).stream().mapToInt(this::width).sum() + partition;
-    }
-
-    /** Leaves the original out below cluster version 4, because nodes of release 0.3 cannot decode it. */
-    SetAside transferable(SetAside letter) {
-        return hasOutbox()
-                ? letter
-                : new SetAside(letter.kind(), letter.split(), letter.offset(), letter.text(), letter.reason());
     }
 
     List<String> skipIds() {

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Hands a batch to the sinks in a round without an outbox, which a cluster below version 4 has. It also describes the sinks
+ * Hands a batch to the sinks in a round without an outbox, as release 0.3 stored them. It also describes the sinks
  * and the outcome of a batch for rounds with an outbox.
  *
  * @param mark identifies the stream since its first start or its last rewind

@@ -13,7 +13,7 @@ class ProgressTest {
 
     private static final long IDLE = 1_000;
 
-    private Progress progress = Progress.origin(Incarnation.first("shape"), 0);
+    private Progress progress = Release02.origin("shape", 0);
 
     private record Read(String split, long records, long lag, long latest) {}
 
