@@ -1,9 +1,5 @@
 package io.akkord.storage;
 
-import io.akkord.api.CurrentSession;
-import io.akkord.api.Session;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.api.internal.RuntimeSession;
 import io.akkord.storage.OutputFolder.Part;
 import io.akkord.storage.store.Concurrently;
 import io.akkord.storage.store.Entry;
@@ -62,11 +58,7 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
 
     @Override
     public void write(Part part, Store.Bytes bytes) throws IOException {
-        // The commit may run on a node of release 0.3, which looks only for the visible name.
-        boolean stages = !CurrentSession.isBound()
-                || RuntimeSession.of(Session.current()).graphSupports(ClusterFeature.STAGED_PARTS);
-        store.write(
-                target.resolve(stages ? Manifest.staged(target, part) : Manifest.tagged(target, part)), bytes, true);
+        store.write(target.resolve(Manifest.staged(target, part)), bytes, true);
     }
 
     @Override

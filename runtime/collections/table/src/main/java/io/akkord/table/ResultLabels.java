@@ -2,8 +2,6 @@ package io.akkord.table;
 
 import io.akkord.api.Internal;
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.api.internal.RuntimeSession;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
@@ -25,9 +23,7 @@ public final class ResultLabels {
     public static List<String> of(Table table, List<String> names) {
         boolean mayRepeat = IntStream.range(0, names.size())
                 .anyMatch(i -> Names.indexOf(names.get(i).replaceFirst("_\\d+$", ""), names.subList(0, i)) >= 0);
-        if (!mayRepeat
-                || !(table.relation instanceof Relation.Select select)
-                || !RuntimeSession.of(table.runner.session()).supports(ClusterFeature.DATABASE_TABLES)) {
+        if (!mayRepeat || !(table.relation instanceof Relation.Select select)) {
             return names;
         }
         List<TableSchema> inputs = new TreeMap<>(select.tables())

@@ -1,8 +1,6 @@
 package io.akkord.table;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.api.internal.RuntimeSession;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.function.MacroBinding;
@@ -54,7 +52,6 @@ record SqlResolver(Runner runner) {
         if (pivot == null) {
             return query;
         }
-        requireBindings("a PIVOT without a list of values");
         Table found = new SqlResolver(runner.forStatement().telling(Notices.to(guess -> {})))
                 .withFiles(pivot.valuesQuery(), new BoundSql(pivot.valuesQuery(), query.bindings()), inputs, List.of());
         DynamicPivot.Values values = new DynamicPivot.Values(
@@ -93,7 +90,6 @@ record SqlResolver(Runner runner) {
     }
 
     SqlContext.Macro macro(String definition, Map<String, ? extends Table> tables) {
-        requireBindings("a macro");
         MacroText text = MacroText.parse(BoundSql.filled(definition, List.of()).sql());
         Map<String, Relation> inputs = new HashMap<>();
         tables.forEach((name, table) -> inputs.put(name, table.relation));
@@ -120,13 +116,6 @@ record SqlResolver(Runner runner) {
         List<Binding> bindings = plus(all.bindings(), new MacroBinding(Sql.name(text.name()) + all.sql(), schemas));
         runner.compute(runner.labels().parsing(definition), Task.call(MacroText::check, text.name(), bindings));
         return new SqlContext.Macro(text.name(), bindings, all.tables());
-    }
-
-    /** Workers of release 0.2 do not know the bindings of these features. */
-    void requireBindings(String feature) {
-        if (!RuntimeSession.of(runner.session()).supports(ClusterFeature.SQL_BINDINGS)) {
-            throw new TableException(ClusterFeature.SQL_BINDINGS.refusal(feature));
-        }
     }
 
     private FileReferences parse(String text, String sql, Map<String, Relation> named, List<String> virtual) {

@@ -1,7 +1,5 @@
 package io.akkord.table;
 
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.api.internal.RuntimeSession;
 import io.akkord.bag.Bag;
 import io.akkord.bag.Bags;
 import io.akkord.table.internal.job.Job;
@@ -127,12 +125,9 @@ public abstract sealed class TableActions permits Table {
      * Runs the query, discards its rows and returns the final plan. Each stage shows its actual rows, bytes and time,
      * and their distribution over its tasks.
      *
-     * @throws TableException if the query fails, or the cluster version has not been raised after an upgrade
+     * @throws TableException if the query fails
      */
     public String explainAnalyze() {
-        if (!RuntimeSession.of(runner.session()).supports(ClusterFeature.ADAPTIVE_QUERIES)) {
-            throw new TableException(ClusterFeature.ADAPTIVE_QUERIES.refusal("explain analyze"));
-        }
         Runner unnamed = runner.unnamed();
         Query query = unnamed.planReading(relation, true);
         return query.explain(unnamed.compute(query.analysis()));

@@ -33,7 +33,6 @@ import io.akkord.table.source.jdbc.JdbcSource;
 import io.akkord.table.source.json.JsonSource;
 import io.akkord.table.source.parquet.ParquetSource;
 import io.akkord.table.value.GivenRows;
-import io.akkord.table.value.TimeZoneBinding;
 import io.akkord.table.value.TypeInference;
 import java.time.ZoneId;
 import java.util.List;
@@ -125,9 +124,6 @@ public final class Tables {
      * inputs.
      */
     public Tables withTimeZone(ZoneId zone) {
-        if (!TimeZoneBinding.of(zone).isEmpty()) {
-            new SqlResolver(runner).requireBindings("a time zone");
-        }
         return new Tables(runner.in(new SqlContext(zone, runner.context().macros())));
     }
 

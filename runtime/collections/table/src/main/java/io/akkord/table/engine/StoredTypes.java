@@ -21,8 +21,8 @@ final class StoredTypes {
                     + " 'DOUBLE', 'VARCHAR', 'BLOB', 'UUID', 'DATE', 'TIMESTAMP_MICROS'";
 
     private static final String NEEDS_VERSION_3 =
-            "passing this VARIANT or empty STRUCT between stages needs cluster version 3;"
-                    + " cast the value to another type, or run akkord upgrade and submit the query as a new graph";
+            "passing this VARIANT or empty STRUCT between stages is impossible in a graph of release 0.2;"
+                    + " cast the value to another type, or submit the query as a new graph";
 
     private StoredTypes() {}
 

@@ -71,7 +71,7 @@ class RowsTest {
             for (String value : List.of("1::UTINYINT::VARIANT", "{b: 1, a: 2}::VARIANT", "[1::UTINYINT::VARIANT]")) {
                 String select = "SELECT " + value;
                 assertThatThrownBy(() -> Rows.of(workspace, select, workspace.describe(select)))
-                        .hasMessageContaining("needs cluster version 3");
+                        .hasMessageContaining("a graph of release 0.2");
             }
         }
     }

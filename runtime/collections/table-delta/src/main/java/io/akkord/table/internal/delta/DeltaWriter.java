@@ -1,8 +1,6 @@
 package io.akkord.table.internal.delta;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.api.internal.RuntimeSession;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.format.DeltaCommit;
 import io.akkord.table.internal.delta.Change.Operation;
@@ -253,7 +251,7 @@ public final class DeltaWriter implements DeltaWrites {
 
     @Override
     public long vacuum(Runner runner, String url, Optional<Duration> retention, boolean isForced) {
-        Task<DeltaWrite> write = destination(runner, url, false).begin(List.of());
+        Task<DeltaWrite> write = destination(url, false).begin(List.of());
         return runner.compute(
                 Task.combine(Vacuum::run, write, retention, isForced).effect().withRetry(DeltaDestination.PATIENTLY));
     }
@@ -298,10 +296,8 @@ public final class DeltaWriter implements DeltaWrites {
                         .anyMatch(FileSystemException.class::isInstance);
     }
 
-    private static DeltaDestination destination(Runner runner, String url, boolean mayCreate) {
-        if (!RuntimeSession.of(runner.session()).supports(ClusterFeature.DELTA_WRITES)) {
-            throw new TableException(ClusterFeature.DELTA_WRITES.refusal());
-        }
+    private static DeltaDestination destination(String url, boolean mayCreate) {
+
         return new DeltaDestination(
                 LakeSource.of(LakeSource.DELTA, List.of(url), List.of()).location(), mayCreate);
     }

@@ -3,8 +3,6 @@ package io.akkord.table.internal.database;
 import io.akkord.api.AkkordException;
 import io.akkord.api.Operation0;
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.api.internal.RuntimeSession;
 import io.akkord.database.Identifiers;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Rows;
@@ -81,7 +79,6 @@ public record DatabaseWriter(TargetTable destination) implements Destination<Dat
 
     /** Returns the number of rows. */
     public long write(Runner job, Function<Runner, Query> planning) {
-        requireSupport(job);
         return Job.write(job, this, (attempt, write) -> commit(attempt, write, planning.apply(attempt)));
     }
 
@@ -124,12 +121,6 @@ public record DatabaseWriter(TargetTable destination) implements Destination<Dat
     @Override
     public boolean startsAgainAfter(TableException failure, int failures) {
         return failures < MAX_ATTEMPTS && String.valueOf(failure.getMessage()).contains(Publication.LOST_ROWS);
-    }
-
-    private static void requireSupport(Runner runner) {
-        if (!RuntimeSession.of(runner.session()).supports(ClusterFeature.DATABASE_TABLES)) {
-            throw new TableException(ClusterFeature.DATABASE_TABLES.refusal("writing a table to a database"));
-        }
     }
 
     private long commit(Runner runner, DatabaseWrite write, Query query) {
