@@ -270,7 +270,7 @@ public final class DeltaWriter implements DeltaWrites {
     /** A forced vacuum can delete the files that a write is reading, which is a conflict and no fault of the write. */
     private static DeltaCommit change(
             Runner job, String url, boolean mayCreate, BiFunction<Runner, DeltaWrite, DeltaCommit> body) {
-        return Job.write(job, destination(job, url, mayCreate), (runner, write) -> {
+        return Job.write(job, destination(url, mayCreate), (runner, write) -> {
             try {
                 return body.apply(runner, write);
             } catch (TableException failure) {
