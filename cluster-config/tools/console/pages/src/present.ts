@@ -68,7 +68,6 @@ export interface Activity extends Listed, RunningTasks {
   retryingCount: number;
   waiting: Wait[];
   waitingCount: number;
-  note?: string;
 }
 
 export interface Log extends RunningTasks {

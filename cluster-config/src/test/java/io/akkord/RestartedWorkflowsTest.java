@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.akkord.actors.client.ClusterSession;
 import io.akkord.api.GraphHandle;
-import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Results;
 import io.akkord.api.RetryPolicy;
@@ -14,12 +12,8 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.WaitTimeoutException;
 import io.akkord.cluster.node.AkkordNode;
-import io.akkord.core.graph.ClusterVersion;
-import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.manage.GraphCensus;
 import io.akkord.persistence.replay.GraphJournal;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -104,72 +98,6 @@ class RestartedWorkflowsTest {
             // Until the node's worker has registered, the message also says that there is no worker.
             Statuses.awaitExactMessage(session.attach("dunning"), pause);
             assertThat(LEDGER).containsExactly("declined");
-        }
-    }
-
-    public static boolean transfer() {
-        Session own = Session.current();
-        own.signal("account", "deposit", 100);
-        own.compute(Task.call(() -> charge("valid")).effect());
-        boolean confirmed = own.compute(Task.awaiting("confirmed", Boolean.class));
-        own.signal("account", "deposit", 1);
-        return confirmed;
-    }
-
-    static int exchangeAndWait() {
-        int size = Session.current()
-                .compute(PartsTest.wideReader(1).map(List::size).effect());
-        return size + Session.current().compute(Task.awaiting("more", Integer.class));
-    }
-
-    /** The oldest version has an edge for each pair, and its graphs keep these. */
-    private static void submitWideExchanges(Session session) {
-        GraphHandle<List<String>> named = session.submit("exchange", PartsTest.wideReader(1));
-        assertThat(named.await()).isEqualTo(PartsTest.column(1));
-        assertThat(Results.await(named.tasks())).noneMatch(task -> task.key().startsWith("exchange"));
-        assertThat(session.open(GraphOptions.DEFAULT.withId("futures"))
-                        .submit(PartsTest.wideReader(1))
-                        .await())
-                .isEqualTo(PartsTest.column(1));
-        Statuses.awaitMessage(session.submit("body", Task.call(RestartedWorkflowsTest::exchangeAndWait)), "more");
-    }
-
-    @Test
-    void aWorkflowOfTheOldestVersionRepeatsNothingAfterTheRaise() throws IOException {
-        Path version = Files.createDirectories(HighWaterMark.directoryBeside(directory.resolve("journal")))
-                .resolve("version");
-        Files.writeString(version, ClusterVersion.OLDEST + "\n");
-        try (AkkordNode node = AkkordNode.start(settings());
-                Session client = Akkord.connect(node.address().toString())) {
-            client.submit("account", ReplayTest.account(0));
-            Statuses.awaitMessage(
-                    client.submit(
-                            "transfer",
-                            Task.call(RestartedWorkflowsTest::transfer).impure()),
-                    "confirmed");
-            assertThat(Results.await(client.attach("transfer").tasks()))
-                    .as("no marker is recorded")
-                    .hasSize(3);
-            assertThat(version).content().isEqualTo(ClusterVersion.OLDEST + "\n");
-
-            submitWideExchanges(client);
-
-            ((ClusterSession) node.akkord()).admin().raiseVersion();
-        }
-        assertThat(version).content().isEqualTo(ClusterVersion.NEWEST + "\n");
-
-        try (AkkordNode node = AkkordNode.startLocal(settings())) {
-            Session session = node.akkord();
-            session.signal("transfer", "confirmed", true);
-            assertThat(session.attach("transfer", Boolean.class).await()).isTrue();
-            session.signal("account", "deposit", 0);
-            assertThat(session.attach("account", Integer.class).await()).isEqualTo(101);
-            assertThat(LEDGER).containsExactly("valid");
-
-            submitWideExchanges(session);
-            session.signal("body", "more", 1);
-            assertThat(session.attach("body", Integer.class).await())
-                    .isEqualTo(PartsTest.column(1).size() + 1);
         }
     }
 

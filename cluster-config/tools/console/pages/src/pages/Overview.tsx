@@ -27,9 +27,7 @@ export function Overview(view: View) {
           tasks: count(moment.tasks),
           recorded: count(moment.recorded),
           dispatched: count(moment.dispatched),
-          ...(activity && !activity.note
-            ? { running: count(activity.runningCount), retrying: count(activity.retryingCount) }
-            : {}),
+          ...(activity ? { running: count(activity.runningCount), retrying: count(activity.retryingCount) } : {}),
           failed: count(inPhase("failed")),
           skipped: count(inPhase("skipped")),
           ...ifAny("cancelled", inPhase("cancelled")),

@@ -1,5 +1,5 @@
 import { count, second } from "../format";
-import { Notes, Table, TaskLink } from "../parts";
+import { Table, TaskLink } from "../parts";
 import type { Activity } from "../present";
 import { RunningTable } from "./Running";
 
@@ -40,7 +40,6 @@ export function Pending({ activity }: { activity: Activity }) {
           ["type", (wait) => wait.type && <code>{wait.type}</code>],
         ]}
       />
-      <Notes notes={activity.note ? [activity.note] : []} />
     </>
   );
 }

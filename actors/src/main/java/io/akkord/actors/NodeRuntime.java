@@ -25,7 +25,6 @@ import io.akkord.actors.index.GraphDirectory;
 import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.index.JournalIndex;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.DataCentres;
 import io.akkord.actors.membership.LatestWorkers;
 import io.akkord.actors.membership.Members;
@@ -35,7 +34,6 @@ import io.akkord.actors.membership.WorkerRemoval;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.TransferChannel;
 import io.akkord.actors.outbox.NodeOutbox;
-import io.akkord.actors.serialization.FormerProtocols;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.supervisor.Environment;
 import io.akkord.actors.supervisor.SupersededEpochs;
@@ -43,7 +41,6 @@ import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.actors.supervisor.UnreadableJournals;
 import io.akkord.actors.worker.WorkerHost;
 import io.akkord.api.SettingsException;
-import io.akkord.core.message.Build;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.core.protocol.GatewayCommand;
@@ -89,7 +86,6 @@ public final class NodeRuntime implements AutoCloseable {
     private final AtomicReference<@Nullable WorkerHost> latestHost;
 
     private final UncommittedEvents uncommitted;
-    private final ClusterVersions versions;
     private final Optional<GraphIndex> index;
     private final GatewaySession session;
     private final ActorRef<CatalogueCommand> catalogue;
@@ -113,9 +109,6 @@ public final class NodeRuntime implements AutoCloseable {
                         graph -> Optional.ofNullable(latest.get()).ifPresent(worker -> worker.discard(graph))));
         this.roles = Set.copyOf(system.settings().config().getStringList("akka.cluster.roles"));
         this.index = roles.contains(NodeSettings.COORDINATOR) ? Optional.of(JournalIndex.of(system)) : Optional.empty();
-        before.ifPresent(earlier -> ClusterVersions.get(system).follow(earlier.versions));
-        this.versions = ClusterVersions.get(system);
-        versions.announce();
         if (before.isEmpty() && roles.contains(NodeSettings.COORDINATOR)) {
             establishStore(settings);
         }
@@ -280,16 +273,13 @@ public final class NodeRuntime implements AutoCloseable {
     /** The node's own session has no guard before it. */
     private ActorRef<GatewayCommand> startGateway(ActorRef<DirectoryCommand> directory, LocalAccessCheck inspection) {
         VersionAnnouncement.hang(system);
-        Build own = VersionAnnouncement.own(system);
-        if (own.protocol() != Build.SILENT.protocol()) {
-            system.systemActorOf(FormerProtocols.firstGateway(own), Addresses.GATEWAY, ACTORS);
-        }
+
         ActorRef<GatewayCommand> code = Addresses.isAlone(system)
                 ? system.deadLetters()
                 : system.systemActorOf(CodeReceiver.create(settings), "akkord-code", DispatcherSelector.blocking());
         Behavior<GatewayCommand> behavior =
                 Gateway.create(catalogue, directory, code, index, () -> askedToLeave.complete(null));
-        String name = Addresses.gateway(own.protocol());
+        String name = Addresses.gateway(VersionAnnouncement.own(system).protocol());
         if (Addresses.isAlone(system)) {
             return system.systemActorOf(RequestBarrier.before(behavior, uncommitted), name, ACTORS);
         }

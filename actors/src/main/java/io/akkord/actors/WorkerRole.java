@@ -5,7 +5,6 @@ import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.LeaseKeeper;
-import io.akkord.actors.membership.VersionDiscovery;
 import io.akkord.actors.membership.WorkerIdentity;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.worker.WorkerActor;
@@ -74,8 +73,8 @@ final class WorkerRole {
     }
 
     private static Set<String> rolesAndLabels(Set<String> roles, NodeSettings settings) {
-        Stream<String> labels = Stream.concat(settings.worker().labels().stream(), VersionDiscovery.supported());
-        return Set.copyOf(Stream.concat(roles.stream(), labels).toList());
+        return Set.copyOf(Stream.concat(roles.stream(), settings.worker().labels().stream())
+                .toList());
     }
 
     /** Announces that the worker is leaving, and completes the future when it may. */

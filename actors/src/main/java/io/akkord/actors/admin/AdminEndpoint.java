@@ -14,7 +14,6 @@ import io.akkord.actors.membership.AdminLookup;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
-import io.akkord.actors.serialization.Replies;
 import io.akkord.actors.statistics.ObservedWorker;
 import io.akkord.actors.statistics.WorkerMetrics;
 import io.akkord.api.AkkordException;
@@ -64,7 +63,7 @@ public final class AdminEndpoint {
         this.node = node;
     }
 
-    /** Before the gateway starts: a node that has a gateway and no endpoint is of an older release. */
+    /** Before the gateway starts: {@link AdminLookup} takes a gateway for proof of an endpoint. */
     public static void start(ActorSystem<?> system, Node node) {
         Behavior<AdminCommand> behavior =
                 Behaviors.setup(context -> Behaviors.receiveMessage(new AdminEndpoint(context, node)::onCommand));
@@ -92,7 +91,7 @@ public final class AdminEndpoint {
             CompletableFuture.completedStage(command)
                     .thenCompose(this::answer)
                     .exceptionally(error -> failed(Results.causeOf(error)))
-                    .thenAccept(reply -> Replies.send(command.replyTo(), reply));
+                    .thenAccept(reply -> command.replyTo().tell(reply));
         }
     }
 
@@ -111,10 +110,7 @@ public final class AdminEndpoint {
             return new WorkerQuestions(system, node.directory(), node.host()).activity(get);
         } else if (command instanceof AdminCommand.ConvertSignal signal) {
             return new WorkerQuestions(system, node.directory(), node.host()).convert(signal);
-        } else if (command instanceof AdminCommand.RaiseVersion) {
-            return new NodeSurvey(system).raiseVersion(node.directory());
-        } else if (command instanceof AdminCommand.GetCoordinators) {
-            return new NodeSurvey(system).coordinators();
+
         } else if (command instanceof AdminCommand.GetWorkload get) {
             return new WorkloadSurvey(system, node.worker()).answer(get);
         } else if (command instanceof AdminCommand.GetPools get) {

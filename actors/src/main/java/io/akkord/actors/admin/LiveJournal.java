@@ -20,7 +20,6 @@ import io.akkord.persistence.store.JournalBackend;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
@@ -44,7 +43,7 @@ public record LiveJournal(ActorSystem<?> system, JournalBackend backend) {
                         .filter(id -> id.compareTo(behind) > 0)
                         .runWith(Sink.seq(), system))
                 .thenApply(ids -> new AdminReply.Histories(
-                        ids.stream().sorted().limit(PAGE_IDS).toList(), ids.size() > PAGE_IDS, Optional.of(now)));
+                        ids.stream().sorted().limit(PAGE_IDS).toList(), ids.size() > PAGE_IDS, now));
     }
 
     static CompletionStage<AdminReply> names(GraphIndex index, String behind) {

@@ -9,7 +9,6 @@ import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.AdminLookup;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.VersionAnnouncement;
 import io.akkord.actors.membership.WorkerDirectory;
@@ -74,14 +73,6 @@ record NodeSurvey(ActorSystem<?> system) {
         return Stages.detach(AskPattern.ask(directory, WorkerDirectory.GetLeases::new, PATIENCE, system.scheduler()));
     }
 
-    CompletionStage<AdminReply> raiseVersion(ActorRef<DirectoryCommand> directory) {
-        return leases(directory)
-                .thenCompose(leases -> ClusterVersions.get(system)
-                        .raiseIfSupported(
-                                known(leases).stream().map(Known::address).toList()))
-                .thenApply(AdminReply.Obstacles::new);
-    }
-
     /** Members, and workers that are registered although this node does not know them as members. */
     private Collection<Known> known(List<NodeReport.Lease> leases) {
         Map<String, NodeReport.Lease> byNode = new HashMap<>();
@@ -124,32 +115,17 @@ record NodeSurvey(ActorSystem<?> system) {
         return ActorPaths.fromString(worker.path().replaceFirst("#.*", "")).address();
     }
 
-    /** Fails if the node does not answer, or is of a release without an endpoint. */
+    /** Fails if the node does not answer. */
     CompletionStage<AdminReply> ask(Address node, Function<ActorRef<AdminReply>, AdminCommand> question) {
         return AdminLookup.of(system, node)
                 .thenCompose(endpoint -> Stages.detach(AskPattern.<AdminCommand, AdminReply>ask(
-                        endpoint.orElseThrow(), question::apply, PATIENCE, system.scheduler())));
+                        endpoint, question::apply, PATIENCE, system.scheduler())));
     }
 
     private CompletionStage<Optional<NodeReport.Load>> load(Address node) {
         return ask(node, AdminCommand.GetLoad::new)
-                .handle((reply, olderOrBusy) ->
+                .handle((reply, _) ->
                         reply instanceof AdminReply.Load told ? Optional.of(told.load()) : Optional.empty());
-    }
-
-    /** One that does not answer is not taken for older: its graphs are about to move, and are asked again. */
-    CompletionStage<AdminReply> coordinators() {
-        return all(Members.all(system).stream()
-                        .filter(member -> member.hasRole(NodeSettings.COORDINATOR))
-                        .map(member -> ifOlder(member.address())))
-                .thenApply(older -> new AdminReply.Coordinators(
-                        older.stream().flatMap(Optional::stream).toList()));
-    }
-
-    private CompletionStage<Optional<String>> ifOlder(Address node) {
-        return AdminLookup.of(system, node)
-                .handle((endpoint, silent) ->
-                        silent == null && endpoint.isEmpty() ? Optional.of(Addresses.of(node)) : Optional.empty());
     }
 
     static <T> CompletionStage<List<T>> all(Stream<CompletionStage<T>> stages) {

@@ -4,16 +4,11 @@ import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
-import akka.actor.typed.javadsl.AskPattern;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.AdminLookup;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.statistics.Statistics;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.allocation.PoolUse;
 import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
@@ -49,11 +44,7 @@ public final class PoolReports implements Extension {
     /** Returns the last known number of queued graphs by pool, without waiting. Other nodes are asked only while somebody calls this. */
     public Map<String, Integer> queuedGraphs() {
         List<PoolUse> own = statistics.poolUse();
-        return own.isEmpty() && mayAskOthers() ? queuedElsewhere() : queuedIn(own);
-    }
-
-    private boolean mayAskOthers() {
-        return !Addresses.isAlone(system) && ClusterVersions.get(system).supports(ClusterFeature.ALLOCATION);
+        return own.isEmpty() && !Addresses.isAlone(system) ? queuedElsewhere() : queuedIn(own);
     }
 
     private synchronized Map<String, Integer> queuedElsewhere() {
@@ -81,7 +72,7 @@ public final class PoolReports implements Extension {
     }
 
     CompletionStage<AdminReply> answer(AdminCommand.GetPools get) {
-        if (get.ofAll() && statistics.poolUse().isEmpty() && mayAskOthers()) {
+        if (get.ofAll() && statistics.poolUse().isEmpty() && !Addresses.isAlone(system)) {
             return ofAll(get.withHistory());
         }
         return CompletableFuture.completedStage(new AdminReply.Pools(
@@ -111,12 +102,8 @@ public final class PoolReports implements Extension {
     }
 
     private CompletionStage<AdminReply> ask(Address node, boolean withHistory) {
-        return AdminLookup.of(system, node)
-                .thenCompose(endpoint -> Stages.detach(AskPattern.<AdminCommand, AdminReply>ask(
-                        endpoint.orElseThrow(),
-                        replyTo -> new AdminCommand.GetPools(false, withHistory, replyTo),
-                        NodeSurvey.PATIENCE,
-                        system.scheduler())))
+        return new NodeSurvey(system)
+                .ask(node, replyTo -> new AdminCommand.GetPools(false, withHistory, replyTo))
                 .exceptionally(silence -> new AdminReply.Failed(
                         "the coordinator at " + Addresses.of(node) + " did not report its pools; try again"));
     }

@@ -1,10 +1,8 @@
 package io.akkord.actors.admin;
 
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.Member;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.AdminLookup;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.AdminCommand;
@@ -14,7 +12,6 @@ import io.akkord.actors.statistics.GraphMetrics;
 import io.akkord.actors.statistics.Statistics;
 import io.akkord.actors.statistics.WorkerMetrics;
 import io.akkord.api.AkkordException;
-import io.akkord.api.internal.concurrent.Stages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,13 +54,9 @@ record WorkloadSurvey(ActorSystem<?> system, Supplier<Optional<WorkerMetrics>> w
     }
 
     private CompletionStage<Workload> ask(Member member, long targetMillis) {
-        return AdminLookup.of(system, member.address())
-                .thenCompose(endpoint -> Stages.detach(AskPattern.<AdminCommand, AdminReply>ask(
-                        endpoint.orElseThrow(),
-                        replyTo -> new AdminCommand.GetWorkload(targetMillis, false, replyTo),
-                        NodeSurvey.PATIENCE,
-                        system.scheduler())))
-                .handle((reply, olderOrBusy) -> reply instanceof Workload told ? told : silent(member, reply));
+        return new NodeSurvey(system)
+                .ask(member.address(), replyTo -> new AdminCommand.GetWorkload(targetMillis, false, replyTo))
+                .handle((reply, _) -> reply instanceof Workload told ? told : silent(member, reply));
     }
 
     private static Workload silent(Member member, @Nullable AdminReply reply) {
@@ -72,7 +65,7 @@ record WorkloadSurvey(ActorSystem<?> system, Supplier<Optional<WorkerMetrics>> w
         }
         if (member.hasRole(NodeSettings.COORDINATOR)) {
             throw new AkkordException("the coordinator at " + Addresses.of(member.address())
-                    + " did not report its workload; it is unreachable or runs an older release");
+                    + " did not report its workload; it is unreachable or busy");
         }
         return new Workload(0, List.of(), false);
     }

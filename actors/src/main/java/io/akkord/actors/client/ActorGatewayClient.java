@@ -79,6 +79,11 @@ final class ActorGatewayClient extends GatewayClient {
         return gateways.system();
     }
 
+    /** Ends this client if it turns out that its coordinators run another release. */
+    void probe() {
+        gateways.probe();
+    }
+
     /** Those that this client was given, or those of its own node's cluster. */
     List<Address> coordinators() {
         return gateways.coordinators();

@@ -7,17 +7,17 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.Config;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.ReconnectProbe;
 import io.akkord.actors.membership.VersionAnnouncement;
-import io.akkord.actors.membership.VersionDiscovery;
+import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.serialization.ActorRecipient;
-import io.akkord.actors.serialization.Replies;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.Recipient;
@@ -59,6 +59,11 @@ final class ActorGateways implements Gateways {
         return system;
     }
 
+    /** Asks the nodes whether their build fits this one. */
+    void probe() {
+        knock.atAll();
+    }
+
     List<Address> coordinators() {
         List<Address> given = all.stream().map(ref -> ref.path().address()).toList();
         return given.stream().allMatch(Address::hasGlobalScope) ? given : Members.coordinators(system);
@@ -69,14 +74,16 @@ final class ActorGateways implements Gateways {
      * because it asks for other programs, which must get an answer in time.
      */
     boolean isOwnAndRunning() {
-        return ClusterVersions.get(system).isCoordinator()
+        return hasRole(NodeSettings.COORDINATOR)
                 && !system.whenTerminated().isCompleted()
                 && all.stream().allMatch(ref -> ref.path().address().hasLocalScope())
-                && (isAlone() || isInProgram());
+                && (isAlone() || hasRole("client"));
     }
 
-    private boolean isInProgram() {
-        return system.settings().config().getStringList("akka.cluster.roles").contains("client");
+    private boolean hasRole(String role) {
+        Config config = system.settings().config();
+        return config.hasPath("akka.cluster.roles")
+                && config.getStringList("akka.cluster.roles").contains(role);
     }
 
     /** The same nodes by way of their guards, which a node's own session does not pass. */
@@ -135,7 +142,7 @@ final class ActorGateways implements Gateways {
     public CompletionStage<ClientReply> ask(
             int way, Function<Recipient<ClientReply>, GatewayCommand> question, Duration tryTime) {
         CompletionStage<Void> met = knock.met();
-        return Replies.<ClientReply>ask(system, client -> tell(way, question.apply(ActorRecipient.of(client))), tryTime)
+        return ActorRecipient.<ClientReply>ask(system, client -> tell(way, question.apply(client)), tryTime)
                 .thenCompose(reply -> afterMeeting(met, reply));
     }
 
@@ -164,8 +171,7 @@ final class ActorGateways implements Gateways {
             return Behaviors.stopped();
         });
         try {
-            ActorRef<Object> actor =
-                    system.systemActorOf(behavior, Replies.READER + "watch-" + UUID.randomUUID(), Props.empty());
+            ActorRef<Object> actor = system.systemActorOf(behavior, "akkord-watch-" + UUID.randomUUID(), Props.empty());
             return Optional.of(new ReplyInbox(ActorRecipient.of(actor.narrow()), () -> actor.tell(Done.done())));
         } catch (IllegalStateException ending) {
             return Optional.empty();
@@ -184,12 +190,11 @@ final class ActorGateways implements Gateways {
 
     @Override
     public OptionalInt ownVersion() {
-        ClusterVersions own = ClusterVersions.get(system);
-        return own.isCoordinator() ? OptionalInt.of(own.version()) : OptionalInt.empty();
+        return OptionalInt.of(ClusterVersion.NEWEST);
     }
 
     @Override
     public CompletionStage<Integer> askVersion(int wanted) {
-        return VersionDiscovery.ofCluster(system, coordinators(), wanted);
+        return CompletableFuture.completedStage(ClusterVersion.NEWEST);
     }
 }

@@ -2,17 +2,14 @@ package io.akkord.actors.client;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
-import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.AdminLookup;
 import io.akkord.actors.operator.OperatorChannel;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
-import io.akkord.actors.serialization.Replies;
+import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.AkkordException;
-import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.access.Pass;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
@@ -20,8 +17,6 @@ import io.akkord.core.protocol.Recipient;
 import io.akkord.execution.client.ResultFetcher;
 import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -55,6 +50,7 @@ final class AdminChannel implements OperatorChannel {
                 return expect(kind, reply.get());
             }
             endpoint = null;
+            gateway.probe();
             pause();
         }
         throw gateway.unavailable(PATIENCE);
@@ -70,25 +66,9 @@ final class AdminChannel implements OperatorChannel {
         Results.await(pause);
     }
 
-    boolean supports(ClusterFeature feature) {
-        return Results.await(gateway.version().supports(feature));
-    }
-
-    int clusterVersion() {
-        return Results.await(gateway.version().highest());
-    }
-
-    @Override
-    public void require(ClusterFeature feature) {
-        if (!supports(feature)) {
-            throw new ClusterVersionException(feature.refusal());
-        }
-    }
-
     @Override
     public <R extends ClientReply> R askGraph(
             Class<R> kind, GraphId graph, Function<Recipient<ClientReply>, GraphCommand> command) {
-        require(ClusterFeature.OPERATOR_REQUESTS);
         ClientReply reply = Results.await(gateway.ask(graph.value(), command));
         if (reply instanceof ClientReply.Accepted accepted && accepted.status().epoch() == 0) {
             throw ResultFetcher.unknown(graph);
@@ -111,8 +91,8 @@ final class AdminChannel implements OperatorChannel {
 
     private Optional<AdminReply> tryOnce(
             ActorRef<AdminCommand> found, Function<ActorRef<AdminReply>, AdminCommand> question) {
-        return answer(
-                Replies.<AdminReply>ask(gateway.system(), asker -> found.tell(signed(question.apply(asker))), TRY));
+        return answer(ActorRecipient.<AdminReply>ask(
+                gateway.system(), asker -> found.tell(signed(question.apply(ActorRecipient.refOf(asker)))), TRY));
     }
 
     private AdminCommand signed(AdminCommand command) {
@@ -132,23 +112,13 @@ final class AdminChannel implements OperatorChannel {
         if (known != null) {
             return Optional.of(known);
         }
-        List<String> older = new ArrayList<>();
         for (Address coordinator : gateway.coordinators()) {
-            Optional<Optional<ActorRef<AdminCommand>>> said = answer(AdminLookup.of(gateway.system(), coordinator));
-            if (said.isPresent() && said.get().isPresent()) {
-                endpoint = said.get().get();
-                return said.get();
+            Optional<ActorRef<AdminCommand>> found = answer(AdminLookup.of(gateway.system(), coordinator));
+            if (found.isPresent()) {
+                endpoint = found.get();
+                return found;
             }
-            said.ifPresent(none -> older.add(Addresses.of(coordinator)));
         }
-        requireNone(older);
         return Optional.empty();
-    }
-
-    static void requireNone(List<String> older) {
-        if (!older.isEmpty()) {
-            throw new ClusterVersionException("the coordinator at " + String.join(", ", older)
-                    + " runs an older release, which does not support this request; restart it with this release");
-        }
     }
 }

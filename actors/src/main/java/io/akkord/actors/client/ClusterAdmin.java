@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What operators ask of a cluster. Methods wait for their answers. They throw a {@link io.akkord.api.ClusterVersionException} where a
- * coordinator is of a release that does not know the question, and a {@link io.akkord.api.ClusterUnavailableException} if none answers.
+ * What operators ask of a cluster. Methods wait for their answers. They throw a
+ * {@link io.akkord.api.ClusterUnavailableException} if none answers.
  * Safe for use by several threads.
  */
 public interface ClusterAdmin extends GraphPage.Source {
@@ -43,13 +43,6 @@ public interface ClusterAdmin extends GraphPage.Source {
      */
     AdminReply.Workload workload(Duration target);
 
-    /**
-     * Raises the cluster's version to the newest that this build knows. After that no node of an older release can join.
-     *
-     * @throws io.akkord.api.ClusterVersionException if a node is of an older release or does not answer; nothing has changed then
-     */
-    void raiseVersion();
-
     /** More about these graphs, as they are now; without those that were deleted meanwhile. */
     List<GraphSummary> describe(List<GraphStatus> graphs);
 
@@ -59,7 +52,7 @@ public interface ClusterAdmin extends GraphPage.Source {
     /**
      * Searches all graphs that are kept, and wakes none. A page may have fewer graphs than the limit although more follow.
      *
-     * @throws io.akkord.api.ClusterVersionException if the cluster has no index of graphs
+     * @throws io.akkord.persistence.store.IndexUnusableException if the index or the catalogue is damaged
      */
     @Override
     GraphPage search(GraphQuery query, String cursor, int limit);
@@ -80,7 +73,7 @@ public interface ClusterAdmin extends GraphPage.Source {
     /** See {@link StateFiles#read}. */
     Optional<byte[]> stateFilePart(String file, long offset);
 
-    /** A part of a file of sent code; empty if it is missing, or if the cluster does not have the newest version. */
+    /** A part of a file of sent code; empty if it is missing. */
     Optional<byte[]> codePart(String hash, long offset);
 
     /** Empty if it was deleted. */
@@ -104,7 +97,7 @@ public interface ClusterAdmin extends GraphPage.Source {
     /**
      * Deletes a graph if it has ended, and never ends one.
      *
-     * @param keepsName whether its name stays taken, if the cluster's version allows that
+     * @param keepsName whether its name stays taken
      * @throws io.akkord.api.GraphRejectedException if it stays
      */
     void prune(GraphId graph, boolean keepsName);

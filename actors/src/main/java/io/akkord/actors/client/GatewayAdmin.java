@@ -1,25 +1,20 @@
 package io.akkord.actors.client;
 
-import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.VersionDiscovery;
 import io.akkord.actors.operator.LiveTasks;
 import io.akkord.actors.operator.OperatorRequests;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.api.AkkordException;
-import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.access.Pass;
 import io.akkord.core.access.Right;
 import io.akkord.core.admin.GraphPage;
 import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.NodeReport;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
@@ -31,6 +26,7 @@ import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferException;
 import io.akkord.persistence.outbox.OutboxRow;
+import io.akkord.persistence.store.IndexUnusableException;
 import io.akkord.persistence.store.JournalStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,28 +67,6 @@ final class GatewayAdmin implements ClusterAdmin {
     }
 
     @Override
-    public void raiseVersion() {
-        // An older coordinator could not read the question.
-        List<String> obstacles = gateway.coordinators().stream()
-                .filter(node -> !Results.await(
-                        VersionDiscovery.supportsNewest(gateway.system(), node).exceptionally(silent -> true)))
-                .map(node -> Addresses.of(node) + " runs an older release")
-                .toList();
-        if (obstacles.isEmpty()) {
-            obstacles = channel.ask(AdminReply.Obstacles.class, AdminCommand.RaiseVersion::new)
-                    .nodes();
-        }
-        if (obstacles.isEmpty() && channel.clusterVersion() < ClusterVersion.NEWEST) {
-            // An older coordinator, which was silent at first, has raised it only to the version that it knows.
-            obstacles = List.of("no coordinator reports version " + ClusterVersion.NEWEST);
-        }
-        if (!obstacles.isEmpty()) {
-            throw new ClusterVersionException("the cluster's version cannot be raised, because "
-                    + String.join(", and ", obstacles) + "; restart every node with this release first");
-        }
-    }
-
-    @Override
     public AdminReply.Workload workload(Duration target) {
         return channel.ask(
                 AdminReply.Workload.class, replyTo -> new AdminCommand.GetWorkload(target.toMillis(), true, replyTo));
@@ -100,8 +74,7 @@ final class GatewayAdmin implements ClusterAdmin {
 
     @Override
     public List<GraphSummary> describe(List<GraphStatus> graphs) {
-        AdminChannel.requireNone(channel.ask(AdminReply.Coordinators.class, AdminCommand.GetCoordinators::new)
-                .older());
+
         List<GraphSummary> all = new ArrayList<>();
         for (int from = 0; from < graphs.size(); from += AT_A_TIME) {
             graphs.subList(from, Math.min(graphs.size(), from + AT_A_TIME)).stream()
@@ -120,21 +93,15 @@ final class GatewayAdmin implements ClusterAdmin {
 
     @Override
     public GraphPage search(GraphQuery query, String cursor, int limit) {
-        Optional<GraphPage> page = channel.supports(ClusterFeature.GRAPH_INDEX)
-                ? channel.ask(
-                                AdminReply.Found.class,
-                                asker -> new AdminCommand.SearchGraphs(query, cursor, limit, asker))
-                        .page()
-                : Optional.empty();
-        return page.orElseThrow(
-                () -> new ClusterVersionException("the cluster has no usable index of graphs; run: akkord upgrade"));
+        return channel.ask(AdminReply.Found.class, asker -> new AdminCommand.SearchGraphs(query, cursor, limit, asker))
+                .page()
+                .orElseThrow(() -> new IndexUnusableException(
+                        "the cluster has no usable index of graphs; check the log of its coordinators", null));
     }
 
     @Override
     public Right identify(Pass pass) {
-        if (!channel.supports(ClusterFeature.SIGN_IN)) {
-            throw new ClusterVersionException(ClusterFeature.SIGN_IN.refusal());
-        }
+
         return channel.ask(
                         AdminReply.Identified.class,
                         asker -> new AdminCommand.Signed(pass, new AdminCommand.Identify(asker)))
@@ -149,11 +116,10 @@ final class GatewayAdmin implements ClusterAdmin {
                 .toList();
     }
 
-    /** Without the feature there are no such files, and a coordinator could not read the question. */
     @Override
     public List<String> stateFiles(String stream) {
         List<String> all = new ArrayList<>();
-        for (boolean more = channel.supports(ClusterFeature.STREAM_STATE_FILES); more; ) {
+        for (boolean more = true; more; ) {
             String behind = all.isEmpty() ? "" : all.get(all.size() - 1);
             more = all.addAll(channel.ask(
                             AdminReply.StateFileNames.class,
@@ -171,10 +137,8 @@ final class GatewayAdmin implements ClusterAdmin {
 
     @Override
     public Optional<byte[]> codePart(String hash, long offset) {
-        return offset == 0 && !channel.supports(ClusterFeature.CODE_DOWNLOAD)
-                ? Optional.empty()
-                : channel.ask(AdminReply.StateBytes.class, asker -> new AdminCommand.ReadCode(hash, offset, asker))
-                        .bytes();
+        return channel.ask(AdminReply.StateBytes.class, asker -> new AdminCommand.ReadCode(hash, offset, asker))
+                .bytes();
     }
 
     @Override
@@ -210,7 +174,7 @@ final class GatewayAdmin implements ClusterAdmin {
         });
     }
 
-    /** See {@link ClusterSession#askToLeave}; coordinators of all releases answer it. */
+    /** See {@link ClusterSession#askToLeave}. */
     static CompletionStage<Optional<List<String>>> askToLeave(ActorGatewayClient gateway, String node) {
         return gateway.askGateway(client -> new GatewayCommand.AskToLeave(node, client), Duration.ofSeconds(5))
                 .thenApply(reply -> {
@@ -259,7 +223,7 @@ final class GatewayAdmin implements ClusterAdmin {
 
     @Override
     public void prune(GraphId graph, boolean keepsName) {
-        if (!keepsName || !channel.supports(ClusterFeature.KEPT_NAMES)) {
+        if (!keepsName) {
             GraphRequests.deleteEnded(gateway, graph);
             return;
         }
@@ -272,9 +236,7 @@ final class GatewayAdmin implements ClusterAdmin {
 
     @Override
     public Optional<OutboxRow> outboxRowBelow(long id) {
-        if (!Results.await(gateway.version().supports(ClusterFeature.OUTBOX))) {
-            return Optional.empty();
-        }
+
         List<byte[]> parts = new ArrayList<>();
         while (true) {
             int next = parts.size();

@@ -12,7 +12,6 @@ import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.access.Pass;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.graph.ProgramCode;
@@ -113,7 +112,7 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
     /**
      * A session from outside the cluster, which ends with its actor system.
      *
-     * @param paths of the gateways of some coordinators, such as {@code akka://akkord@host:port/system/akkord-gateway}
+     * @param paths of the gateways of some coordinators, such as {@code akka://akkord@host:port/system/akkord-gateway-5}
      * @param pass proves the name that its graphs belong to
      */
     public static ClusterSession outside(
@@ -152,9 +151,7 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
 
     @Override
     public Session withProgramOf(GraphId graph) {
-        if (!supports(ClusterFeature.CODE_DOWNLOAD)) {
-            return this;
-        }
+
         ProgramCode program = programOf(graph);
         GatewaySession view =
                 new GatewaySession(new Clients(gateway, patient, coordinating), transfer, codec, isInTask);

@@ -3,7 +3,7 @@ package io.akkord.actors.client;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalEntry;
@@ -53,7 +53,7 @@ final class RemoteJournal implements JournalStore {
         do {
             String behind = all.isEmpty() ? "" : all.last();
             page = channel.ask(AdminReply.Histories.class, asker -> new AdminCommand.ListHistories(behind, asker));
-            listedMillis = all.isEmpty() ? page.wallMillis() : listedMillis;
+            listedMillis = all.isEmpty() ? Optional.of(page.wallMillis()) : listedMillis;
             all.addAll(page.ids());
         } while (page.more());
         return all;
@@ -92,7 +92,7 @@ final class RemoteJournal implements JournalStore {
 
     @Override
     public void forEachName(Consumer<StoredName> consumer) {
-        List<StoredName> page = channel.supports(ClusterFeature.KEPT_NAMES) ? namesBehind("") : List.of();
+        List<StoredName> page = namesBehind("");
         while (!page.isEmpty()) {
             page.forEach(consumer);
             page = namesBehind(page.get(page.size() - 1).key());
@@ -106,7 +106,7 @@ final class RemoteJournal implements JournalStore {
 
     @Override
     public int clusterVersion() {
-        return channel.clusterVersion();
+        return ClusterVersion.NEWEST;
     }
 
     private List<StoredName> namesBehind(String key) {

@@ -5,6 +5,7 @@ import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
 import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
@@ -95,7 +96,7 @@ final class SendingEncoder implements ValueEncoder {
 
     @Override
     public int clusterVersion() {
-        return encoder.clusterVersion();
+        return ClusterVersion.NEWEST;
     }
 
     @Override

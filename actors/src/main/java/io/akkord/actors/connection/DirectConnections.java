@@ -9,7 +9,6 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import com.typesafe.config.Config;
 import io.akkord.actors.serialization.ActorRecipient;
-import io.akkord.actors.serialization.Replies;
 import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.link.Route;
 import io.akkord.core.protocol.Recipient;
@@ -264,9 +263,9 @@ public final class DirectConnections implements Extension, OtherProtocol {
     /** Sends one message to an actor, which may be lost as any on a line. */
     public <T> void send(ActorRef<T> actor, T message) {
         if (peers.containsKey(actor.path().address())) {
-            to(actor.unsafeUpcast()).send(Replies.encodingFor(actor, message));
+            to(actor).send(message);
         } else {
-            Replies.send(actor, message);
+            actor.tell(message);
         }
     }
 

@@ -8,12 +8,10 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.VersionAnnouncement;
 import io.akkord.actors.outbox.NodeOutbox;
 import io.akkord.actors.serialization.ActorRecipient;
-import io.akkord.actors.serialization.Replies;
 import io.akkord.actors.supervisor.RefusingReplies;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.api.GraphId;
@@ -105,9 +103,10 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
         return this;
     }
 
-    private Optional<String> refusalOf(String name) {
+    private static Optional<String> refusalOf(String name) {
         try {
-            return ClusterVersions.get(getContext().getSystem()).refusalOf(new GraphId(name));
+            var _ = new GraphId(name);
+            return Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
@@ -164,7 +163,7 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
     }
 
     private <R> void ask(Consumer<Recipient<R>> question, Duration timeout, Consumer<Optional<R>> then) {
-        Replies.<R>ask(getContext().getSystem(), replyTo -> question.accept(ActorRecipient.of(replyTo)), timeout)
+        ActorRecipient.ask(getContext().getSystem(), question, timeout)
                 .whenComplete((reply, error) -> then.accept(Optional.ofNullable(reply)));
     }
 
@@ -190,7 +189,7 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
     }
 
     private Behavior<GatewayCommand> onList(GatewayCommand.ListAll list) {
-        requests.listAll(reply -> Replies.send(list.replyTo(), reply));
+        requests.listAll(list.replyTo());
         return this;
     }
 

@@ -106,9 +106,7 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
         if (command instanceof AdminCommand.ConvertSignal) {
             return new Request(Action.CONVERT_SIGNAL, "", command.replyTo());
         }
-        if (command instanceof AdminCommand.RaiseVersion) {
-            return new Request(Action.UPGRADE, "the cluster", command.replyTo());
-        }
+
         if (command instanceof AdminCommand.ReadStateFile read) {
             return new Request(
                     Action.READ_JOURNAL, "the state of " + read.file().split("\\.", 2)[0], read.replyTo());
@@ -121,14 +119,9 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
                 : new Request(Action.VIEW, "", command.replyTo());
     }
 
-    /** Answers the client of a gateway. The coordination client of earlier releases understands only a report of damage. */
+    /** Answers the client of a gateway. */
     void refuse(String why) {
-        asker.ifPresent(client -> {
-            client.unsafeUpcast().tell(new ClientReply.Refused(why));
-            if (action == Action.COORDINATE) {
-                client.unsafeUpcast().tell(new ClientReply.Damaged(why));
-            }
-        });
+        asker.ifPresent(client -> client.unsafeUpcast().tell(new ClientReply.Refused(why)));
     }
 
     /** Whether it is allowed is nothing for the audit trail if it has no target: code is offered before each graph. */

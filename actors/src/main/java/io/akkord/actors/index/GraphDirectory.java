@@ -9,7 +9,6 @@ import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.serialization.ActorRecipient;
-import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.internal.concurrent.Delays;
@@ -175,12 +174,10 @@ public final class GraphDirectory {
                 .toList();
     }
 
-    /** Akka only makes the address for the answer; the question goes its own way. */
     private CompletionStage<Optional<ClientReply>> ask(GraphId graph) {
-        return Replies.<ClientReply>ask(
+        return ActorRecipient.<ClientReply>ask(
                         system,
-                        replyTo -> node.supervisors()
-                                .accept(graph.value(), new GraphCommand.GetListing(ActorRecipient.of(replyTo))),
+                        replyTo -> node.supervisors().accept(graph.value(), new GraphCommand.GetListing(replyTo)),
                         ANSWER_WITHIN)
                 .toCompletableFuture()
                 .handle((reply, silent) -> Optional.ofNullable(reply));

@@ -5,7 +5,6 @@ import io.akkord.actors.entity.Backlog;
 import io.akkord.actors.inline.JournalInlineResults;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.internal.ClusterFeature;
@@ -126,7 +125,7 @@ public final class IndexEntry {
     private Step answer(Optional<StoredName> found, GraphCommand command, Recipient<ClientReply> client) {
         Optional<NameRecord> name = found.map(IndexCodec::decode);
         isFree = name.isEmpty();
-        name.ifPresent(record -> Replies.send(client, pruned.answer(record, command)));
+        name.ifPresent(record -> client.tell(pruned.answer(record, command)));
         return isFree ? Step.GO_ON : Step.ANSWERED_AS_PRUNED;
     }
 

@@ -11,7 +11,6 @@ import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.serialization.ActorRecipient;
-import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.concurrent.Delays;
@@ -183,12 +182,11 @@ public final class RestingSupervisor {
             new LiveJournal(system, node.settings().storage().backend())
                     .readBeginning(
                             id,
-                            millis -> Replies.send(
-                                    describe.replyTo(), new ClientReply.Described(summary.submittedAt(millis))));
+                            millis -> describe.replyTo().tell(new ClientReply.Described(summary.submittedAt(millis))));
         } else if (question instanceof GraphCommand.GetListing get) {
-            Replies.send(get.replyTo(), new ClientReply.Listed(ListedGraph.of(summary, graph.details())));
+            get.replyTo().tell(new ClientReply.Listed(ListedGraph.of(summary, graph.details())));
         } else if (question instanceof GraphCommand.GetStatus get) {
-            Replies.send(get.replyTo(), new ClientReply.Status(summary.status()));
+            get.replyTo().tell(new ClientReply.Status(summary.status()));
         }
     }
 

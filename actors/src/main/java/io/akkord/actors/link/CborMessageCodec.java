@@ -12,7 +12,6 @@ import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
-import io.akkord.actors.serialization.FormerProtocols;
 import io.akkord.actors.serialization.WellFormedTexts;
 import io.akkord.core.link.LinkCodecs;
 import io.akkord.core.link.MessageCodec;
@@ -42,9 +41,6 @@ public final class CborMessageCodec<M> implements MessageCodec<M> {
 
     private static final int DEEPEST = 64;
 
-    /** Added to the place of a record that is encoded with its attributes. */
-    private static final int WITH_ATTRIBUTES = 128;
-
     /** Initialized by the first message that leaves the process, which a local session never sends. */
     private static final class Mapper {
         static final ObjectMapper CBOR = CBORMapper.builder(CBORFactory.builder()
@@ -68,11 +64,6 @@ public final class CborMessageCodec<M> implements MessageCodec<M> {
                 .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
                 .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
                 .build();
-        static final ObjectMapper FORMER = FormerProtocols.withoutAttributes(CBOR);
-
-        static ObjectMapper of(int tag) {
-            return tag >= WITH_ATTRIBUTES ? CBOR : FORMER;
-        }
     }
 
     private final Class<?>[] types;
@@ -83,9 +74,9 @@ public final class CborMessageCodec<M> implements MessageCodec<M> {
 
     @Override
     public byte[] encode(M message) {
-        int tag = Arrays.asList(types).indexOf(message.getClass()) + (hasAttributes(message) ? WITH_ATTRIBUTES : 0);
+        int tag = Arrays.asList(types).indexOf(message.getClass());
         try {
-            byte[] body = Mapper.of(tag).writeValueAsBytes(message);
+            byte[] body = Mapper.CBOR.writeValueAsBytes(message);
             byte[] all = new byte[body.length + 1];
             all[0] = (byte) tag;
             System.arraycopy(body, 0, all, 1, body.length);
@@ -93,11 +84,6 @@ public final class CborMessageCodec<M> implements MessageCodec<M> {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot encode " + message.getClass().getSimpleName(), e);
         }
-    }
-
-    private static boolean hasAttributes(Object message) {
-        return message instanceof ToWorker.DefineOperations defined
-                && defined.operations().stream().anyMatch(row -> row.program().encodesAttributes());
     }
 
     /**
@@ -108,13 +94,12 @@ public final class CborMessageCodec<M> implements MessageCodec<M> {
     @SuppressWarnings("unchecked")
     @Override
     public M decode(byte[] bytes) {
-        int tag = bytes.length == 0 ? -1 : Byte.toUnsignedInt(bytes[0]);
-        int type = tag % WITH_ATTRIBUTES;
+        int type = bytes.length == 0 ? -1 : Byte.toUnsignedInt(bytes[0]);
         if (type < 0 || type >= types.length) {
             throw new IllegalArgumentException("not a message of a link: " + bytes.length + " bytes");
         }
         try {
-            Object message = Mapper.of(tag).readValue(bytes, 1, bytes.length - 1, types[type]);
+            Object message = Mapper.CBOR.readValue(bytes, 1, bytes.length - 1, types[type]);
             if (message == null) {
                 throw new IllegalArgumentException("nothing where a " + types[type].getSimpleName() + " should be");
             }

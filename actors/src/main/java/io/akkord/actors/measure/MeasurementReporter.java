@@ -145,7 +145,7 @@ public final class MeasurementReporter extends AbstractBehavior<MeasurementComma
         return isCoordinator ? keep(lines) : this;
     }
 
-    /** A coordinator of an older release could not read the message, so it is first looked whether it has this actor. */
+    /** A coordinator that is starting would lose the settings of this node, so they are sent once it has this actor. */
     private void send(UniqueAddress coordinator, String lines) {
         Address address = coordinator.address();
         if (listening.contains(coordinator)) {

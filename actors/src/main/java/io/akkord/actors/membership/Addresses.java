@@ -8,7 +8,6 @@ import akka.cluster.Member;
 import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Cluster;
 import io.akkord.api.internal.concurrent.Stages;
-import io.akkord.core.message.Build;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -21,8 +20,8 @@ import java.util.stream.StreamSupport;
 public final class Addresses {
 
     public static final String DIRECTORY = "akkord-directory";
-    /** Where clients of the first protocol look for the gateway; never changed, as others ask there too whether a node is up. */
-    public static final String GATEWAY = "akkord-gateway";
+    /** An idle actor by which builds of any protocol see that a node has started, so its name never changes. */
+    public static final String STARTED = "akkord-gateway";
 
     public static final String WORKER = "akkord-worker";
 
@@ -30,7 +29,7 @@ public final class Addresses {
 
     /** Name of the gateway that understands a protocol: what clients of another one say does not get there. */
     public static String gateway(int protocol) {
-        return protocol == Build.SILENT.protocol() ? GATEWAY : GATEWAY + "-" + protocol;
+        return "akkord-gateway-" + protocol;
     }
 
     /** {@code host:port} of this node. */

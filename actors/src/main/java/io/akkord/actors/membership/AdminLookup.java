@@ -5,7 +5,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.protocol.AdminCommand;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Finds the actor of a node that answers operators. */
@@ -15,12 +14,17 @@ public final class AdminLookup {
 
     private AdminLookup() {}
 
-    /** The endpoint of a node; empty if it is of an older release. Fails if the node does not answer, or is still starting. */
-    public static CompletionStage<Optional<ActorRef<AdminCommand>>> of(ActorSystem<?> system, Address node) {
-        return VersionAnnouncement.find(system, node, Addresses.GATEWAY)
-                .thenApply(gateway -> gateway.orElseThrow(() -> new IllegalStateException(node + " is still starting")))
-                .thenCompose(started -> VersionAnnouncement.find(system, node, NAME))
-                .thenApply(found -> found.map(path ->
-                        ActorRefResolver.get(system).<AdminCommand>resolveActorRef(Addresses.path(node, NAME))));
+    /** The endpoint of a node. Fails if the node does not answer, or is still starting. */
+    public static CompletionStage<ActorRef<AdminCommand>> of(ActorSystem<?> system, Address node) {
+        return VersionAnnouncement.find(
+                        system,
+                        node,
+                        Addresses.gateway(VersionAnnouncement.own(system).protocol()))
+                .thenApply(gateway -> {
+                    if (gateway.isEmpty()) {
+                        throw new IllegalStateException(node + " is still starting, or has another protocol");
+                    }
+                    return ActorRefResolver.get(system).resolveActorRef(Addresses.path(node, NAME));
+                });
     }
 }

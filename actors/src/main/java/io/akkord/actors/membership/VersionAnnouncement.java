@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 /**
  * Announces which {@link Build} a node runs, in the name of an actor that does nothing else. It is read by Akka's own
  * question for an actor, so that any two builds understand it, whatever else has changed between them. A node without
- * one is {@link Build#SILENT} if it has a gateway, which is always started later.
+ * one is {@link Build#SILENT} if it has the actor {@link Addresses#STARTED}, which is always started later.
  */
 public final class VersionAnnouncement {
 
@@ -57,11 +57,12 @@ public final class VersionAnnouncement {
                         Addresses.path(node, Addresses.gateway(own(system).protocol())));
     }
 
-    /** Lets others read what this node is; before its gateway starts. */
+    /** Lets others read what this node is, and that it has started. */
     public static void hang(ActorSystem<?> system) {
         Build own = own(system);
         String name = PREFIX + own.protocol() + "-" + own.release().replaceAll("[^\\w.+-]", "_");
         system.systemActorOf(Behaviors.empty(), name, Props.empty());
+        system.systemActorOf(Behaviors.ignore(), Addresses.STARTED, Props.empty());
     }
 
     /**
@@ -75,8 +76,8 @@ public final class VersionAnnouncement {
 
     /** As {@link #misfit}, but fails if the coordinator does not answer. */
     static CompletionStage<Optional<String>> askMisfit(ActorSystem<?> system, Address coordinator) {
-        return find(system, coordinator, Addresses.GATEWAY)
-                .thenCompose(gateway -> gateway.isEmpty()
+        return find(system, coordinator, Addresses.STARTED)
+                .thenCompose(started -> started.isEmpty()
                         ? CompletableFuture.completedStage(Optional.<String>empty())
                         : of(system, coordinator)
                                 .thenApply(build -> own(system)

@@ -223,11 +223,9 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
         @Override
         public Optional<WorkerInfo> admit(DirectoryCommand.Register request) {
             WorkerInfo worker = request.worker();
-            if (!ClusterVersions.get(getContext().getSystem()).admits(worker)) {
-                return Optional.empty();
-            }
+
             connections.keepOpen(ActorRecipient.refOf(request.replyTo()), worker.transferHost(), worker.transferPort());
-            return Optional.of(worker.withoutRoles(VersionDiscovery::isAnnouncement));
+            return Optional.of(worker);
         }
 
         @Override

@@ -2,12 +2,10 @@ package io.akkord.actors.operator;
 
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
-import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphDamagedException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.protocol.ClientReply;
@@ -21,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Asks what tasks do now. No question wakes a graph. Methods wait for their answers, and throw a {@link ClusterVersionException}
- * unless the cluster has the newest version. Safe for use by several threads.
+ * Asks what tasks do now. No question wakes a graph. Methods wait for their answers.
+ * Safe for use by several threads.
  */
 public final class LiveTasks {
     private record TaskId(String graph, int task) {}
@@ -83,7 +81,6 @@ public final class LiveTasks {
     }
 
     private WorkerActivity ask(WorkerActivity.Query query) {
-        channel.require(ClusterFeature.OPERATOR_REQUESTS);
         WorkerActivity found = channel.ask(
                         AdminReply.Activity.class, asker -> new AdminCommand.GetActivity(query, true, asker))
                 .activity();

@@ -2,12 +2,10 @@ package io.akkord.actors.operator;
 
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
-import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.await.OutsideValues;
 import io.akkord.core.await.SignalTries;
 import io.akkord.core.graph.ProgramCode;
@@ -21,8 +19,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
 /**
- * What operators do to a graph beyond what its handle offers. Methods return when the journal holds the change. They throw a {@link
- * ClusterVersionException} unless the cluster has the newest version. Safe for use by several threads.
+ * What operators do to a graph beyond what its handle offers. Methods return when the journal holds the change.
+ * Safe for use by several threads.
  */
 public final class OperatorRequests {
     private static final int MOST_SIGNAL_CHARS = 16 * 1024;
@@ -53,7 +51,6 @@ public final class OperatorRequests {
 
     /** Fails the tasks whose stored results the graph is waiting for. */
     public GraphStatus declareLost(GraphId graph, String by) {
-        channel.require(ClusterFeature.STORE_WAITS);
         long request = ThreadLocalRandom.current().nextLong();
         return change(graph, asker -> new GraphCommand.DeclareLost(request, by, asker));
     }
@@ -88,7 +85,6 @@ public final class OperatorRequests {
 
     /** Returns what the pools use now, and what they have used in the last hour. */
     public AdminReply.Pools pools() {
-        channel.require(ClusterFeature.ALLOCATION);
         return channel.ask(AdminReply.Pools.class, asker -> new AdminCommand.GetPools(true, true, asker));
     }
 

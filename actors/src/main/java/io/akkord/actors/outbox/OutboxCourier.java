@@ -3,7 +3,6 @@ package io.akkord.actors.outbox;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.serialization.ActorRecipient;
-import io.akkord.actors.serialization.Replies;
 import io.akkord.api.GraphId;
 import io.akkord.core.outbox.OutboxDelivery;
 import io.akkord.core.outbox.OutboxRequest;
@@ -68,11 +67,10 @@ record OutboxCourier(ActorSystem<?> system, ActorRef<GatewayCommand> gateway, Jo
         if (left.toMillis() <= 0) {
             return CompletableFuture.completedStage(OutboxDelivery.UNANSWERED);
         }
-        return Replies.<ClientReply>ask(
+        return ActorRecipient.<ClientReply>ask(
                         system,
                         self -> gateway.tell(new GatewayCommand.ToGraph(
-                                graph.value(),
-                                request.command(part, Optional.of(row.timeline()), ActorRecipient.of(self)))),
+                                graph.value(), request.command(part, Optional.of(row.timeline()), self))),
                         left)
                 .thenCompose(reply -> reply instanceof ClientReply.PartTaken wanted
                         ? sendFrom(wanted.next(), row, request, expiry)

@@ -8,7 +8,7 @@ import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.graph.ProgramCode;
 
-/** What operators ask a node. Releases before this protocol have no actor for it, which askers find out first. */
+/** What operators ask a node. */
 public sealed interface AdminCommand {
 
     ActorRef<AdminReply> replyTo();
@@ -31,12 +31,12 @@ public sealed interface AdminCommand {
      */
     record GetWorkload(long targetMillis, boolean ofAll, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
-    /** In a cluster of the newest version, with {@code ofAll} as in {@link GetWorkload}. Answer: {@link AdminReply.Activity}. */
+    /** With {@code ofAll} as in {@link GetWorkload}. Answer: {@link AdminReply.Activity}. */
     record GetActivity(WorkerActivity.Query query, boolean ofAll, ActorRef<AdminReply> replyTo)
             implements AdminCommand {}
 
     /**
-     * In a cluster of the newest version: makes a value of a program's class from text. Answer: {@link AdminReply.Converted}, or Refused.
+     * Makes a value of a program's class from text. Answer: {@link AdminReply.Converted}, or Refused.
      *
      * @param anywhere whether the node, a coordinator, is to find a worker that has the class
      */
@@ -46,20 +46,17 @@ public sealed interface AdminCommand {
     /** To a coordinator, as are all that follow. Answer: {@link AdminReply.Nodes}. */
     record GetNodes(ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
-    /** Answer: {@link AdminReply.Coordinators}. */
-    record GetCoordinators(ActorRef<AdminReply> replyTo) implements AdminCommand {}
-
     /** Answer: {@link AdminReply.Histories}, with the persistence ids behind this one. */
     record ListHistories(String behind, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
-    /** To a coordinator that supports the newest version. Answer: {@link AdminReply.Names}, behind this key. */
+    /** Answer: {@link AdminReply.Names}, behind this key. */
     record ListNames(String behind, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
-    /** In a cluster of the newest version. Answer: {@link AdminReply.Found}. */
+    /** Answer: {@link AdminReply.Found}. */
     record SearchGraphs(GraphQuery query, String cursor, int limit, ActorRef<AdminReply> replyTo)
             implements AdminCommand {}
 
-    /** In a cluster of the newest version, and {@link Signed}. Answer: {@link AdminReply.Identified}. */
+    /** Has to be {@link Signed}. Answer: {@link AdminReply.Identified}. */
     record Identify(ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
     /** Answer: {@link AdminReply.End}. */
@@ -76,13 +73,13 @@ public sealed interface AdminCommand {
     record ReadEvents(String history, long from, int offset, int count, long last, ActorRef<AdminReply> replyTo)
             implements AdminCommand {}
 
-    /** In a cluster of the newest version. Answer: {@link AdminReply.StateFileNames}, with those behind this one. */
+    /** Answer: {@link AdminReply.StateFileNames}, with those behind this one. */
     record ListStateFiles(String stream, String behind, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
-    /** In a cluster of the newest version. Answer: {@link AdminReply.StateBytes}. */
+    /** Answer: {@link AdminReply.StateBytes}. */
     record ReadStateFile(String file, long offset, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
-    /** Reads a file of sent code, in a cluster of the newest version. Answer: {@link AdminReply.StateBytes}. */
+    /** Reads a file of sent code. Answer: {@link AdminReply.StateBytes}. */
     record ReadCode(String hash, long offset, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
     /** Answer: {@link AdminReply.ResultsAt}. */
@@ -90,9 +87,6 @@ public sealed interface AdminCommand {
 
     /** Answer: {@link AdminReply.Measurements}, behind the place that the last one gave; 0 and 0 at first. */
     record ReadMeasurements(long file, long offset, ActorRef<AdminReply> replyTo) implements AdminCommand {}
-
-    /** To a coordinator that supports the newest version: raise it, if all nodes do. Answer: {@link AdminReply.Obstacles}. */
-    record RaiseVersion(ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
     /** As {@link GatewayCommand.Signed}. */
     record Signed(
@@ -105,9 +99,7 @@ public sealed interface AdminCommand {
                 @JsonSubTypes.Type(value = GetActivity.class, name = "GetActivity"),
                 @JsonSubTypes.Type(value = ConvertSignal.class, name = "ConvertSignal"),
                 @JsonSubTypes.Type(value = GetWorkload.class, name = "GetWorkload"),
-                @JsonSubTypes.Type(value = RaiseVersion.class, name = "RaiseVersion"),
                 @JsonSubTypes.Type(value = GetNodes.class, name = "GetNodes"),
-                @JsonSubTypes.Type(value = GetCoordinators.class, name = "GetCoordinators"),
                 @JsonSubTypes.Type(value = ListHistories.class, name = "ListHistories"),
                 @JsonSubTypes.Type(value = ListNames.class, name = "ListNames"),
                 @JsonSubTypes.Type(value = SearchGraphs.class, name = "SearchGraphs"),

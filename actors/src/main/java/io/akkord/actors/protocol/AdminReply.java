@@ -1,7 +1,5 @@
 package io.akkord.actors.protocol;
 
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.access.Right;
 import io.akkord.core.admin.GraphPage;
 import io.akkord.core.admin.NodeReport;
@@ -25,9 +23,6 @@ public sealed interface AdminReply {
     /** In the order of their addresses. */
     record Nodes(List<NodeReport> nodes) implements AdminReply {}
 
-    /** @param older addresses of those that answer no operator, and whose supervisors describe no graph */
-    record Coordinators(List<String> older) implements AdminReply {}
-
     /**
      * @param slots that would do the expected work in the time that was given; above zero if any task can run
      * @param idle addresses of the workers that say that they have no task
@@ -40,10 +35,7 @@ public sealed interface AdminReply {
      *
      * @param wallMillis the coordinator's time before it listed them
      */
-    record Histories(
-            List<String> ids,
-            boolean more,
-            @Added(requires = ClusterFeature.COMMIT_TIMES) Optional<Long> wallMillis) implements AdminReply {}
+    record Histories(List<String> ids, boolean more, long wallMillis) implements AdminReply {}
 
     /** @param page empty if the journal has no usable index */
     record Found(Optional<GraphPage> page) implements AdminReply {}
@@ -62,9 +54,6 @@ public sealed interface AdminReply {
 
     /** Whole lines, and the place behind them; none if there are no more. */
     record Measurements(String lines, long file, long offset) implements AdminReply {}
-
-    /** @param nodes why the version was not raised; empty if it is the newest now */
-    record Obstacles(List<String> nodes) implements AdminReply {}
 
     /** The asker may not know. */
     record Refused(String message) implements AdminReply {}

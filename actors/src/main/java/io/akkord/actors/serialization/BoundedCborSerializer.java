@@ -23,6 +23,7 @@ import io.akkord.execution.value.bean.CheckedTimes;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -43,18 +44,10 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
     private static final int IDENTIFIER = 7042;
     private static final int DEEPEST = 64;
     private static final int LARGEST = 1024 * 1024;
-    private static final String PROTOCOL = "io.akkord.actors.protocol.";
-
-    /** The manifests of these messages begin with {@link #PROTOCOL} too, because all releases know them by that name. */
-    private static final String CORE_PROTOCOL = "io.akkord.core.protocol.";
-
-    /** Begins the manifest of a message that is encoded with its attributes. */
-    private static final String WITH_ATTRIBUTES = "+";
-
-    private record Mappers(ObjectMapper withAttributes, ObjectMapper withoutAttributes) {}
+    private static final List<String> PROTOCOLS = List.of("io.akkord.core.protocol.", "io.akkord.actors.protocol.");
 
     private final ExtendedActorSystem system;
-    private volatile @Nullable Mappers mappers;
+    private volatile @Nullable ObjectMapper mapper;
     private final Map<String, Class<?>> messages = new ConcurrentHashMap<>();
 
     public BoundedCborSerializer(ExtendedActorSystem system) {
@@ -62,14 +55,13 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
     }
 
     /** Two threads may each make one at first: they are the same. */
-    private ObjectMapper mapper(boolean withAttributes) {
-        Mappers known = mappers;
+    private ObjectMapper mapper() {
+        ObjectMapper known = mapper;
         if (known == null) {
-            ObjectMapper current = newMapper(system);
-            known = new Mappers(current, FormerProtocols.withoutAttributes(current));
-            mappers = known;
+            known = newMapper(system);
+            mapper = known;
         }
-        return withAttributes ? known.withAttributes() : known.withoutAttributes();
+        return known;
     }
 
     private static ObjectMapper newMapper(ExtendedActorSystem system) {
@@ -81,7 +73,6 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
         return CBORMapper.builder(factory)
                 .addModule(new ActorRefModule(system))
                 .addModule(new ProtocolModule())
-                .addModule(new AddedComponents())
                 .addModule(new ParameterNamesModule(JsonCreator.Mode.PROPERTIES))
                 .addModule(new Jdk8Module())
                 .addModule(new JavaTimeModule())
@@ -112,17 +103,13 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
 
     @Override
     public String manifest(Object message) {
-        return message instanceof Replies.WithAttributes whole
-                ? WITH_ATTRIBUTES + manifest(whole.reply())
-                : message.getClass().getName().replace(CORE_PROTOCOL, PROTOCOL);
+        return message.getClass().getName();
     }
 
     @Override
     public byte[] toBinary(Object message) {
         try {
-            return message instanceof Replies.WithAttributes whole
-                    ? mapper(true).writeValueAsBytes(whole.reply())
-                    : mapper(false).writeValueAsBytes(message);
+            return mapper().writeValueAsBytes(message);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot encode " + manifest(message), e);
         }
@@ -136,11 +123,9 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
         if (!isRecord(bytes)) {
             throw refusal("it is compressed or is not a record");
         }
-        boolean withAttributes = manifest.startsWith(WITH_ATTRIBUTES);
-        Class<?> type = messages.computeIfAbsent(
-                withAttributes ? manifest.substring(WITH_ATTRIBUTES.length()) : manifest, this::find);
+        Class<?> type = messages.computeIfAbsent(manifest, this::find);
         try {
-            return mapper(withAttributes).readValue(bytes, type);
+            return mapper().readValue(bytes, type);
         } catch (IOException e) {
             throw new IllegalArgumentException("malformed " + type.getSimpleName() + ": " + e.getMessage(), e);
         }
@@ -154,9 +139,9 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
 
     /** The records that this serializer is bound to, and no others of their package. */
     private Class<?> find(String manifest) {
-        if (manifest.startsWith(PROTOCOL)) {
+        if (PROTOCOLS.stream().anyMatch(manifest::startsWith)) {
             try {
-                Class<?> type = load(manifest);
+                Class<?> type = Class.forName(manifest, false, getClass().getClassLoader());
                 if (type.isRecord() && SerializationExtension.get(system).serializerFor(type) == this) {
                     return type;
                 }
@@ -165,15 +150,6 @@ public final class BoundedCborSerializer extends SerializerWithStringManifest {
             }
         }
         throw refusal("its class is " + manifest);
-    }
-
-    private Class<?> load(String manifest) throws ClassNotFoundException {
-        try {
-            return Class.forName(
-                    manifest.replace(PROTOCOL, CORE_PROTOCOL), false, getClass().getClassLoader());
-        } catch (ClassNotFoundException notInCore) {
-            return Class.forName(manifest, false, getClass().getClassLoader());
-        }
     }
 
     private static IllegalArgumentException refusal(String why) {

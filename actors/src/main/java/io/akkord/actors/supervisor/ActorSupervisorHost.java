@@ -10,12 +10,11 @@ import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.entity.CheckpointOperations;
 import io.akkord.actors.index.RequestHandover;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.serialization.ActorRecipient;
-import io.akkord.actors.serialization.Replies;
 import io.akkord.actors.statistics.GraphMeter;
 import io.akkord.api.GraphId;
 import io.akkord.core.access.AdmissionPolicy;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.ClientReply;
@@ -64,7 +63,6 @@ final class ActorSupervisorHost implements SupervisorHost {
     private final Recipient<GraphCommand> self;
     private final Timers timers;
     private final ActorWorkerAccess workers;
-    private final ClusterVersions versions;
     private final DirectConnections connections;
     private final Supervisor supervisor;
     private final GraphState state;
@@ -90,7 +88,6 @@ final class ActorSupervisorHost implements SupervisorHost {
         this.self = ActorRecipient.of(context.getSelf());
         this.timers = timers;
         this.workers = new ActorWorkerAccess(context, environment, id);
-        this.versions = ClusterVersions.get(context.getSystem());
         this.connections = DirectConnections.get(context.getSystem());
         this.supervisor = new Supervisor(id, state, this);
         this.state = state;
@@ -144,7 +141,7 @@ final class ActorSupervisorHost implements SupervisorHost {
 
     @Override
     public int clusterVersion() {
-        return versions.version();
+        return ClusterVersion.NEWEST;
     }
 
     @Override
@@ -244,7 +241,7 @@ final class ActorSupervisorHost implements SupervisorHost {
                     receiver.accept(reply);
                     return Behaviors.same();
                 }),
-                Replies.READER + UUID.randomUUID());
+                "inbox-" + UUID.randomUUID());
         return new ReplyInbox(ActorRecipient.of(child), () -> context.stop(child));
     }
 

@@ -2,7 +2,6 @@ package io.akkord.actors.supervisor;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import io.akkord.actors.serialization.Replies;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
@@ -18,7 +17,7 @@ public final class RefusingReplies {
 
     public static void answer(String graph, GraphCommand command, ClientReply reply) {
         if (command instanceof GraphCommand.OfClient asked) {
-            Replies.send(asked.replyTo(), reply);
+            asked.replyTo().tell(reply);
         } else if (command instanceof GraphCommand.PruneGraph prune) {
             prune.replyTo().tell(new CatalogueCommand.GraphStays(graph));
         } else if (command instanceof GraphCommand.WakeGraph wake) {

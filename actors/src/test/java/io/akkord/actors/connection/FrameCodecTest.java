@@ -32,7 +32,7 @@ class FrameCodecTest {
                     .encode(FrameCodec.bytes("path"), new DirectoryCommand.Leave("w"))
                     .array();
             assertThat(text(frame))
-                    .isEqualTo("\0\4path\0\060io.akkord.actors.protocol.DirectoryCommand$Leave"
+                    .isEqualTo("\0\4path\0\056io.akkord.core.protocol.DirectoryCommand$Leave"
                             + "\0\0\0\015\u00bfhworkerIdaw\u00ff");
         } finally {
             kit.shutdownTestKit();

@@ -2,22 +2,16 @@ package io.akkord.actors.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Invalid;
 import akka.cluster.Valid;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.akkord.actors.compat.OldProtocolResponder;
 import io.akkord.actors.node.Patience;
-import io.akkord.actors.serialization.ActorRecipient;
-import io.akkord.core.protocol.ClientReply;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.protocol.GatewayCommand;
-import io.akkord.core.protocol.GraphCommand;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -46,7 +40,7 @@ class NamePlateTest {
     }
 
     private static void startGateway(ActorSystem<?> system) {
-        system.systemActorOf(Behaviors.<GatewayCommand>ignore(), Addresses.GATEWAY, Props.empty());
+        system.systemActorOf(Behaviors.<GatewayCommand>ignore(), Addresses.STARTED, Props.empty());
     }
 
     private static Optional<String> misfit(ActorSystem<?> from, ActorSystem<?> to) {
@@ -55,9 +49,9 @@ class NamePlateTest {
 
     @Test
     void aNodeReadsWhatAnotherOneIs() {
-        VersionAnnouncement.hang(second);
         assertThat(misfit(first, second)).as("it has not started yet").isEmpty();
-        startGateway(second);
+
+        VersionAnnouncement.hang(second);
         assertThat(misfit(second, second)).isEmpty();
         assertThat(misfit(first, second))
                 .hasValueSatisfying(why -> assertThat(why)
@@ -90,26 +84,8 @@ class NamePlateTest {
     }
 
     @Test
-    void aClientThatDoesNotReadItIsToldAtTheOldDoor() {
-        second.systemActorOf(
-                OldProtocolResponder.create(VersionAnnouncement.own(second)), Addresses.GATEWAY, Props.empty());
-        ActorRef<GatewayCommand> door = akka.actor.typed.ActorRefResolver.get(first)
-                .resolveActorRef(Addresses.path(second.address(), Addresses.GATEWAY));
-        ClientReply listed = Patience.get(AskPattern.ask(
-                door,
-                (ActorRef<ClientReply> asker) -> new GatewayCommand.ListAll(ActorRecipient.of(asker)),
-                Duration.ofSeconds(30),
-                first.scheduler()));
-        ClientReply status = Patience.get(AskPattern.<GatewayCommand, ClientReply>ask(
-                door,
-                client -> new GatewayCommand.ToGraph("g", new GraphCommand.GetStatus(ActorRecipient.of(client))),
-                Duration.ofSeconds(30),
-                first.scheduler()));
-        assertThat(listed)
-                .isEqualTo(status)
-                .isInstanceOfSatisfying(
-                        ClientReply.Refused.class,
-                        refused -> assertThat(refused.message())
-                                .contains("this client is Akkord (protocol 1)", "protocol 2"));
+    void theProtocolIsTheClusterVersion() {
+        assertThat(VersionAnnouncement.build(ConfigFactory.defaultReference()).protocol())
+                .isEqualTo(ClusterVersion.NEWEST);
     }
 }

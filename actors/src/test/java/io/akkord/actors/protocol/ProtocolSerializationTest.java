@@ -9,7 +9,6 @@ import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializers;
 import io.akkord.actors.serialization.ActorRecipient;
-import io.akkord.actors.serialization.Replies;
 import io.akkord.core.access.Pass;
 import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.ClientReply;
@@ -75,11 +74,6 @@ class ProtocolSerializationTest {
         return Serializers.manifestFor(serialization.findSerializerFor(message), message);
     }
 
-    private static String releasedName(Class<?> type) {
-        return "io.akkord.actors.protocol"
-                + type.getName().substring(type.getPackageName().length());
-    }
-
     /** As a message that comes in from outside. */
     private static Object read(byte[] bytes, String manifest) {
         return serialization.deserialize(bytes, IDENTIFIER, manifest).get();
@@ -96,14 +90,6 @@ class ProtocolSerializationTest {
 
         assertThat(Contents.of(back)).isEqualTo(Contents.of(message));
         assertThat(Contents.hasNull(back)).isFalse();
-    }
-
-    @ParameterizedTest(name = "{index}")
-    @MethodSource("samples")
-    void everyMessageAlsoComesBackFromItsEncodingWithAttributes(Object message) {
-        Object whole = new Replies.WithAttributes(message);
-
-        assertThat(Contents.of(read(write(whole), manifest(whole)))).isEqualTo(Contents.of(message));
     }
 
     @Test
@@ -143,7 +129,6 @@ class ProtocolSerializationTest {
                         .stream()
                         .filter(entry -> "akkord-cbor".equals(entry.getValue().unwrapped()))
                         .map(Map.Entry::getKey)
-                        .filter(name -> !name.equals(Replies.WithAttributes.class.getName()))
                         .toList();
         assertThat(bound).containsExactlyInAnyOrderElementsOf(found);
         assertThat(RemoteMessages.PROTOCOLS.stream().map(Class::getName)).containsExactlyInAnyOrderElementsOf(found);
@@ -194,7 +179,7 @@ class ProtocolSerializationTest {
     @ParameterizedTest(name = "{index}")
     @MethodSource("bytesThatAreNoRecord")
     void whatIsCompressedOrNoRecordIsRefusedUnread(byte[] bytes) {
-        assertThatThrownBy(() -> read(bytes, releasedName(LeaseReply.Alive.class)))
+        assertThatThrownBy(() -> read(bytes, LeaseReply.Alive.class.getName()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("compressed");
     }
@@ -203,7 +188,7 @@ class ProtocolSerializationTest {
     @MethodSource("nests")
     void deepNestsAreRefused(byte[] nest) {
         for (Class<?> type : List.of(GraphCommand.SubmitPart.class, GatewayCommand.ToGraph.class)) {
-            assertThatThrownBy(() -> read(nest, releasedName(type))).hasMessageStartingWith("malformed");
+            assertThatThrownBy(() -> read(nest, type.getName())).hasMessageStartingWith("malformed");
         }
     }
 
@@ -241,11 +226,11 @@ class ProtocolSerializationTest {
                 "javax.swing.JFrame",
                 "io.akkord.core.supervisor.host.SupervisorMessage$Expire",
                 "io.akkord.actors.protocol.Nothing",
-                "io.akkord.actors.protocol.GraphCommand",
-                "io.akkord.actors.protocol.GraphCommand$Local",
-                "io.akkord.actors.protocol.GraphCommand[]",
-                "io.akkord.actors.protocol.CodePart",
-                "io.akkord.core.protocol.LeaseReply$Leave",
+                "io.akkord.core.protocol.GraphCommand",
+                "io.akkord.core.protocol.GraphCommand$Local",
+                "io.akkord.core.protocol.GraphCommand[]",
+                "io.akkord.core.protocol.CodePart",
+                "io.akkord.actors.protocol.LeaseReply$Leave",
                 "")) {
             assertThatThrownBy(() -> read(bytes, manifest))
                     .as(manifest)
@@ -259,8 +244,8 @@ class ProtocolSerializationTest {
         String text = new String(good, StandardCharsets.ISO_8859_1);
         String bad = text.replace("iGetResult", "iGetNothin");
         assertThat(bad).isNotEqualTo(text);
-        assertThatThrownBy(() ->
-                        read(bad.getBytes(StandardCharsets.ISO_8859_1), releasedName(GatewayCommand.ToGraph.class)))
+        assertThatThrownBy(
+                        () -> read(bad.getBytes(StandardCharsets.ISO_8859_1), GatewayCommand.ToGraph.class.getName()))
                 .hasMessageContaining("GetNothin");
     }
 
@@ -273,7 +258,7 @@ class ProtocolSerializationTest {
     void whatIsTooLargeIsRefusedUnread() {
         byte[] large = new byte[1024 * 1024 + 1];
         large[0] = (byte) 0xbf;
-        assertThatThrownBy(() -> read(large, releasedName(GraphCommand.SubmitPart.class)))
+        assertThatThrownBy(() -> read(large, GraphCommand.SubmitPart.class.getName()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("limit");
     }
@@ -299,11 +284,11 @@ class ProtocolSerializationTest {
 
     private static Object listing(String entry) {
         String bytes = "\u00bf\u0064open\u0081" + entry + "\u0066closed\u0080\u00ff";
-        return read(bytes.getBytes(StandardCharsets.ISO_8859_1), releasedName(CatalogueReply.Listing.class));
+        return read(bytes.getBytes(StandardCharsets.ISO_8859_1), CatalogueReply.Listing.class.getName());
     }
 
     private static Object registered(String latin) {
-        return read(latin.getBytes(StandardCharsets.ISO_8859_1), releasedName(LeaseReply.Registered.class));
+        return read(latin.getBytes(StandardCharsets.ISO_8859_1), LeaseReply.Registered.class.getName());
     }
 
     @Test

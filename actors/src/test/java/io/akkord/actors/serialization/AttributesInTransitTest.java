@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.link.CborMessageCodec;
 import io.akkord.api.Attributes;
@@ -29,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** An attribute of a later release passes through every encoding, and readers of release 0.3 get what they understand. */
+/** An attribute that the reader does not know passes through every encoding. */
 class AttributesInTransitTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Attributes.Key<Integer> LATER = new Attributes.Key<>("of-a-later-release", Integer::valueOf);
@@ -49,30 +48,22 @@ class AttributesInTransitTest {
             PAUSED.with(LATER, 7));
 
     @Test
-    void onlyAnAskerThatStatesItsVersionGetsTheEncodingWithAttributes() {
+    void anAskerOnAnotherNodeGetsAllAttributesOfAStatus() {
         ActorSystem<Void> client = ActorSystem.create(Behaviors.empty(), "akkord");
         ActorSystem<GraphCommand.GetStatus> node = ActorSystem.create(
                 Behaviors.receiveMessage(get -> {
-                    Replies.send(get.replyTo(), new ClientReply.Status(STATUS));
+                    get.replyTo().tell(new ClientReply.Status(STATUS));
                     return Behaviors.same();
                 }),
                 "akkord");
         try {
             ActorRef<GraphCommand> supervisor = ActorRefResolver.get(client).resolveActorRef(node.address() + "/user");
 
-            assertThat(Replies.<ClientReply>ask(
-                            client,
-                            self -> supervisor.tell(new GraphCommand.GetStatus(ActorRecipient.of(self))),
-                            PATIENCE))
+            assertThat(ActorRecipient.<ClientReply>ask(
+                            client, self -> supervisor.tell(new GraphCommand.GetStatus(self)), PATIENCE))
                     .succeedsWithin(PATIENCE)
                     .isEqualTo(new ClientReply.Status(STATUS));
-            assertThat(AskPattern.<GraphCommand, ClientReply>ask(
-                            supervisor,
-                            asker -> new GraphCommand.GetStatus(ActorRecipient.of(asker)),
-                            PATIENCE,
-                            client.scheduler()))
-                    .succeedsWithin(PATIENCE)
-                    .isEqualTo(new ClientReply.Status(STATUS.withAttributes(PAUSED)));
+
         } finally {
             client.terminate();
             node.terminate();

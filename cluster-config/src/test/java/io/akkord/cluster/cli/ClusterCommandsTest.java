@@ -24,12 +24,11 @@ class ClusterCommandsTest {
     private final List<HostPort> asked = new ArrayList<>();
 
     @Test
-    void listPrintsOneLineOfJsonAGraphWithWhatAnOlderCoordinatorTells() throws Exception {
+    void listPrintsOneLineOfJsonAGraph() throws Exception {
         cluster.graph("beta").state(State.RUNNING, 3, 10);
         cluster.graph("alpha").state(State.COMPLETED, 5, 5);
         CommandRun run = run("list", "--json");
         assertThat(run.code()).isZero();
-        assertThat(run.err()).contains("left out", "older release");
         assertThat(run.lines()).hasSize(2);
         JsonNode alpha = new ObjectMapper().readTree(run.lines().get(0));
         List<String> fields = new ArrayList<>();

@@ -1,7 +1,8 @@
 package io.akkord.cluster.cli;
 
 import io.akkord.actors.client.ClusterAdmin;
-import io.akkord.api.ClusterVersionException;
+import io.akkord.actors.operator.LiveTasks;
+import io.akkord.actors.operator.OperatorChannel;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
@@ -13,7 +14,13 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskStatus;
 import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.explain.Explanation;
+import io.akkord.core.protocol.ClientReply;
+import io.akkord.persistence.store.IndexUnusableException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -72,10 +79,25 @@ final class FakeCluster implements ClusterAccess, Session {
                 graphs.keySet().stream().map(this::status).toList());
     }
 
-    /** As that of an older release. */
+    /** The index is unusable, so listings ask each graph. No task runs or waits. */
     @Override
     public ClusterAdmin admin() {
-        throw new ClusterVersionException("the coordinator is of an older release");
+        return fake(ClusterAdmin.class, (_, method, arguments) -> switch (method.getName()) {
+            case "search", "searchAll" -> throw new IndexUnusableException("the catalogue is damaged", null);
+            case "describe" ->
+                arguments[0] instanceof List<?> all
+                        ? all.stream()
+                                .map(each -> GraphSummary.of((GraphStatus) each))
+                                .toList()
+                        : Optional.empty();
+            case "tasks" ->
+                new LiveTasks(fake(OperatorChannel.class, (_, _, _) -> new ClientReply.Pending(PendingTasks.NONE)));
+            default -> throw new UnsupportedOperationException(method.getName());
+        });
+    }
+
+    private static <T> T fake(Class<T> type, InvocationHandler answers) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers));
     }
 
     private final Map<String, Explanation> explanations = new LinkedHashMap<>();

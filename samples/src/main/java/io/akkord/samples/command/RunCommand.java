@@ -26,7 +26,6 @@ import io.akkord.samples.streams.ClicksCommand;
 import io.akkord.samples.sweep.SweepCommand;
 import io.akkord.samples.tpch.LargeJoinCommand;
 import io.akkord.samples.tpch.TpchCommand;
-import io.akkord.samples.upgrade.UpgradeCommand;
 import io.akkord.samples.words.WordsCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -68,8 +67,7 @@ final class RunCommand implements Runnable {
                 .add("sensors", () -> new SensorsCommand(terminal))
                 .add("endurance", () -> new EnduranceCommand(terminal))
                 .add("drill", () -> new DrillCommand(terminal))
-                .add("failover", () -> new FailoverCommand(terminal))
-                .add("upgrade", () -> new UpgradeCommand(terminal));
+                .add("failover", () -> new FailoverCommand(terminal));
     }
 
     @Override

@@ -43,7 +43,6 @@ class ContributionsTest {
                         "failover",
                         "orders",
                         "replicas",
-                        "upgrade",
                         "svd",
                         "stats");
         assertThat(line.getSubcommands().get("bench").getSubcommands())

@@ -77,7 +77,11 @@ class PagesTest {
     @Test
     void commandsAreUnderstood() throws IOException {
         List<String> known = new ReleasedList("commands").lines();
-        check(page -> page.code().flatMap(code -> all(COMMAND, code)).filter(line -> !isUnderstood(line, known)));
+        // The changelog also names the commands of earlier releases.
+        check(page -> page.code()
+                .filter(_ -> !page.file().endsWith("CHANGELOG.md"))
+                .flatMap(code -> all(COMMAND, code))
+                .filter(line -> !isUnderstood(line, known)));
     }
 
     private static void check(Function<Page, Stream<String>> missing) throws IOException {

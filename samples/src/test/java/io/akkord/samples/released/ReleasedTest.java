@@ -42,12 +42,6 @@ class ReleasedTest {
                         "users' configurations");
     }
 
-    /** Where this fails, builds on both sides of the change misread each other: the number is to be raised. */
-    @Test
-    void messagesBetweenNodesAreThoseOfTheProtocol() throws IOException, ReflectiveOperationException {
-        new ReleasedList("messages").check(WireMessages.lines(), "nodes and clients of the same akkord-protocol");
-    }
-
     @Test
     void constantsThatAreStoredAsNumbersKeepThem() throws IOException, ReflectiveOperationException {
         new ReleasedList("numbers").check(StoredNumbers.lines(), "stored graphs");

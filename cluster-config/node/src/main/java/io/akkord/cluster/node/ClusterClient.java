@@ -12,7 +12,6 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.api.internal.concurrent.Stages;
-import io.akkord.cluster.check.Check;
 import io.akkord.cluster.check.CoordinatorProbe;
 import io.akkord.cluster.check.Finding;
 import io.akkord.cluster.check.IgnoredSettings;
@@ -121,7 +120,7 @@ public final class ClusterClient implements ClusterAccess {
                     + ". Start a coordinator there with \"akkord node --role coordinator\", or name another"
                     + " address with --cluster host:port or the environment variable AKKORD_CLUSTER");
         }
-        if (visit.failure().filter(failure -> failure.check() != Check.VERSION).isPresent()) {
+        if (visit.failure().isPresent()) {
             throw visit.refusal();
         }
         return visit;

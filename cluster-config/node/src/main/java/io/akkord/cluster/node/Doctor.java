@@ -193,7 +193,7 @@ public final class Doctor {
                 .toCompletableFuture()
                 .join()
                 .map(Check.VERSION::failed)
-                .orElseGet(() -> Check.VERSION.ok(visit.coordinator() + " is an earlier release of the same protocol"));
+                .orElseGet(() -> Check.VERSION.skipped(visit.coordinator() + " did not report its release"));
         return List.of(wayBack, version);
     }
 

@@ -6,7 +6,6 @@ import io.akkord.api.Session;
 import io.akkord.api.Sharing;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ApplicationTransaction;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.RuntimeSession;
 
 /** A session that stands for another one. */
@@ -17,11 +16,6 @@ public interface ForwardingSession extends Session, RuntimeSession {
     @Override
     default Session unrecorded() {
         return RuntimeSession.of(inner()).unrecorded();
-    }
-
-    @Override
-    default boolean supports(ClusterFeature feature) {
-        return RuntimeSession.of(inner()).supports(feature);
     }
 
     @Override

@@ -30,22 +30,23 @@ class OtherProtocolTest {
 
     @Test
     void aNodeIsNotTakenInAndNamesBoth() {
-        try (AkkordNode coordinator = coordinator(1)) {
+        try (AkkordNode coordinator = coordinator(2)) {
             HostPort address = coordinator.address();
-            Config newer = config("worker", 2, "akkord.join = \"" + address + "\"");
+            Config newer = config("worker", 5, "akkord.join = \"" + address + "\"");
             assertThatThrownBy(() -> AkkordNode.start(newer, "worker").close())
                     .isInstanceOf(ClusterVersionException.class)
-                    .hasMessageContainingAll("(protocol 2)", "the cluster at " + address, "(protocol 1)");
+                    .hasMessageContainingAll(
+                            "(protocol 5)", "the cluster at " + address, "(protocol 2)", "take a backup");
         }
     }
 
     @Test
-    void aClientIsNotAnsweredAndNamesBoth() {
-        try (AkkordNode coordinator = coordinator(2);
-                ClusterClient client = ClusterClient.connect(config("client", 1, ""), List.of(coordinator.address()))) {
-            assertThatThrownBy(() -> client.graphs().toCompletableFuture().get(60, TimeUnit.SECONDS))
-                    .hasCauseInstanceOf(ClusterVersionException.class)
-                    .hasMessageContainingAll("(protocol 1)", "the cluster at " + coordinator.address(), "(protocol 2)");
+    void aClientIsRefusedWhenItConnectsAndNamesBoth() {
+        try (AkkordNode coordinator = coordinator(2)) {
+            assertThatThrownBy(() -> ClusterClient.connect(config("client", 5, ""), List.of(coordinator.address()))
+                            .close())
+                    .isInstanceOf(ClusterVersionException.class)
+                    .hasMessageContainingAll("(protocol 5)", "the cluster at " + coordinator.address(), "(protocol 2)");
         }
     }
 

@@ -23,9 +23,9 @@ public record Build(int protocol, String release) {
         return protocol == other.protocol
                 ? Optional.empty()
                 : Optional.of(name + " is " + this + ", but " + otherName + " is " + other
-                        + ". All nodes and clients of a cluster need the same protocol: start the joining"
-                        + " process with the release that the cluster runs, or stop all nodes and restart"
-                        + " them with the other release; the graphs then resume");
+                        + ". All nodes and clients of a cluster need the same protocol: use the release that the"
+                        + " cluster runs, or upgrade the cluster. To upgrade, take a backup, stop all nodes, replace"
+                        + " Akkord on all nodes and clients, and start the nodes; the graphs then resume");
     }
 
     @Override

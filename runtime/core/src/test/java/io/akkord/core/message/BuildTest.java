@@ -22,7 +22,7 @@ class BuildTest {
                 .hasValueSatisfying(why -> assertThat(why)
                         .startsWith(
                                 "this client is Akkord 1.2 (protocol 2), but the cluster at a:1 is Akkord 4.5 (protocol 3)")
-                        .contains("start the joining process with the release that the cluster runs"));
+                        .contains("use the release that the cluster runs", "take a backup, stop all nodes"));
         assertThat(late.refusal("this client", "the cluster at a:1", early)).isPresent();
         assertThat(late.refusal("this node", "the other one", Build.SILENT))
                 .hasValueSatisfying(why -> assertThat(why).contains("the other one is Akkord (protocol 1)"));

@@ -10,7 +10,6 @@ import io.akkord.actors.link.CborMessageCodec;
 import io.akkord.actors.link.LinkMessages;
 import io.akkord.actors.protocol.Contents;
 import io.akkord.actors.protocol.RemoteMessages;
-import io.akkord.actors.serialization.Replies;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -71,7 +70,6 @@ public final class MessagesFuzzTarget implements FuzzTarget {
         ActorRefResolver refs = ActorRefResolver.get(system);
         for (Object message : RemoteMessages.samples(name -> refs.resolveActorRef("akka://fuzz/user/" + name))) {
             seeds.add(FuzzTarget.variant(links.size(), frame(message)));
-            seeds.add(FuzzTarget.variant(links.size(), frame(new Replies.WithAttributes(message))));
         }
         return seeds;
     }
@@ -88,9 +86,7 @@ public final class MessagesFuzzTarget implements FuzzTarget {
         }
         Outcome<List<Object>> read = Outcome.of(() -> messages(bytes), IOException.class);
         for (Object message : read.isAccepted() ? read.value() : List.of()) {
-            requireSame(
-                    message,
-                    messages(frame(new Replies.WithAttributes(message))).get(0));
+            requireSame(message, messages(frame(message)).get(0));
         }
         return read.isAccepted() && !read.value().isEmpty();
     }

@@ -31,7 +31,6 @@ import io.akkord.cluster.cli.node.NodesCommand;
 import io.akkord.cluster.cli.node.PoolsCommand;
 import io.akkord.cluster.cli.node.SettingsCommand;
 import io.akkord.cluster.cli.node.TokenCommand;
-import io.akkord.cluster.cli.node.UpgradeCommand;
 import io.akkord.cluster.cli.output.ErrorReport;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
@@ -96,7 +95,6 @@ public final class Main {
                 .add("rerun", () -> new RerunCommand(context))
                 .add("replay-check", () -> new ReplayCheckCommand(context))
                 .add("drain", () -> new DrainCommand(context))
-                .add("upgrade", () -> new UpgradeCommand(context))
                 .add("certs", () -> new CertsCommand(context))
                 .add("token", () -> new TokenCommand(context))
                 .add("settings", () -> new SettingsCommand(context))

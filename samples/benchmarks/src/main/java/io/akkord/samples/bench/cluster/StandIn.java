@@ -8,7 +8,6 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.link.CborMessageCodec;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.VersionDiscovery;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.core.link.LinkEnd;
@@ -28,8 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Speaks to a coordinator as a worker does: it registers, sends heartbeats, acknowledges frames, reports what is running
@@ -83,8 +80,7 @@ final class StandIn {
                 0,
                 1,
                 Addresses.of(host.system()),
-                Stream.concat(Stream.of(NodeSettings.WORKER), VersionDiscovery.supported())
-                        .collect(Collectors.toSet()),
+                Set.of(NodeSettings.WORKER),
                 slotCount,
                 Map.of(),
                 0,

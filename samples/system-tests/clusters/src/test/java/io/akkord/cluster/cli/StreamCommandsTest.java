@@ -436,6 +436,7 @@ public class StreamCommandsTest {
         Files.move(backup.resolve("checkpoints/.code"), home.resolve("checkpoints/.code"));
         assertThat(node.akkord().attach("order", Long.class).await()).isEqualTo(100_008);
         awaitSum("saved", 435);
+
         assertThat(journal(ExitCode.DAMAGED, restore + "-again")).contains("nothing was restored");
 
         done("ada", "pause", "saved");

@@ -119,7 +119,6 @@ class PostgresHousekeepingTest {
         GraphId id = new GraphId("order:7");
         try (AkkordNode node = node(0)) {
             run(node, "before");
-            node.access().admin().raiseVersion();
         }
         long paid;
         long paidLater;

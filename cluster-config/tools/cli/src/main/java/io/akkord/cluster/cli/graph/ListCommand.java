@@ -1,6 +1,5 @@
 package io.akkord.cluster.cli.graph;
 
-import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
@@ -66,23 +65,10 @@ public final class ListCommand implements Callable<Integer> {
         List<GraphStatus> found = filter.isGiven()
                 ? Results.await(access.session().graphs(filter.search()))
                 : Answers.of(access.graphs());
-        return describe(access, found).stream()
+        return access.admin().describe(found).stream()
                 .filter(graph -> filter.accepts(graph, nowMillis))
                 .sorted(Comparator.comparing(graph -> graph.status().id()))
                 .toList();
-    }
-
-    /** During a rolling restart, what older coordinators tell is better than nothing. */
-    private List<GraphSummary> describe(ClusterAccess access, List<GraphStatus> graphs) {
-        try {
-            return access.admin().describe(graphs);
-        } catch (ClusterVersionException older) {
-            if (filter.needsSummaries()) {
-                throw older;
-            }
-            context.terminal().say("Conditions, times and owners are left out: " + older.getMessage());
-            return graphs.stream().map(GraphSummary::of).toList();
-        }
     }
 
     private void print(List<GraphSummary> graphs, Map<GraphId, StreamListEntry> streams, long nowMillis) {

@@ -1,6 +1,5 @@
 package io.akkord.cluster.cli.graph;
 
-import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.command.DurationConverter;
@@ -11,6 +10,7 @@ import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.graph.Provenance;
+import io.akkord.persistence.store.IndexUnusableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,12 +80,7 @@ final class ListFilter {
     }
 
     boolean isGiven() {
-        return all || !states.isEmpty() || !prefix.isEmpty() || needsSummaries();
-    }
-
-    /** Whether the status of a graph does not tell if it is wanted. */
-    boolean needsSummaries() {
-        return owner != null || program != null || since != null || conditions().anyMatch(states::contains);
+        return all || !states.isEmpty() || !prefix.isEmpty() || owner != null || program != null || since != null;
     }
 
     /** What the cluster is to search for; it may find more than is wanted. */
@@ -99,14 +94,14 @@ final class ListFilter {
         return wanted.length == 0 ? filter : filter.withStates(wanted[0], wanted);
     }
 
-    /** The graphs that match, in the order of their ids; empty if the cluster has no index to search. */
+    /** The graphs that match, in the order of their ids; empty if the cluster has no usable index. */
     Optional<List<GraphSummary>> searchIndex(ClusterAccess access) {
         GraphFilter filter = search();
         long now = System.currentTimeMillis();
         GraphPage found;
         try {
             found = access.admin().searchAll(query(filter.prefix(), now));
-        } catch (ClusterVersionException withoutIndex) {
+        } catch (IndexUnusableException _) {
             return Optional.empty();
         }
 

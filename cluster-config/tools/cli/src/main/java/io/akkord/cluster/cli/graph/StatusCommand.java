@@ -1,7 +1,6 @@
 package io.akkord.cluster.cli.graph;
 
 import io.akkord.actors.client.ClusterAdmin;
-import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
@@ -43,14 +42,8 @@ public final class StatusCommand implements Callable<Integer> {
             GraphStatus status = Answers.status(access, graph.id());
             Standings standings = Standings.of(status, access.session().attach(graph.id()), context.terminal());
             Json json = standings.addTo(StatusView.json(status));
-            String text = StatusView.text(status);
-            if (!status.state().isFinal()) {
-                try {
-                    text = withActivity(access.admin(), status, json);
-                } catch (ClusterVersionException older) {
-                    context.terminal().say("Running and waiting tasks are left out: " + older.getMessage());
-                }
-            }
+            String text =
+                    status.state().isFinal() ? StatusView.text(status) : withActivity(access.admin(), status, json);
             context.terminal().data(cluster.json() ? json : text + standings.text());
             return ExitCode.OK;
         }

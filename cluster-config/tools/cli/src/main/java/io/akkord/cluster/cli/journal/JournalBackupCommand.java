@@ -1,7 +1,5 @@
 package io.akkord.cluster.cli.journal;
 
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.api.internal.RuntimeSession;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalSource;
@@ -10,7 +8,6 @@ import io.akkord.cluster.cli.output.HumanFormat;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.node.ClusterAccess;
-import io.akkord.core.graph.ProgramCode;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.manage.Backup;
 import io.akkord.persistence.verify.Finding;
@@ -74,11 +71,10 @@ final class JournalBackupCommand implements Callable<Integer> {
                 context.terminal().data(json(report));
             }
             say(report, context.terminal());
-            boolean servesCode = RuntimeSession.of(access.session()).supports(ClusterFeature.CODE_DOWNLOAD);
-            sayMissingCode(report.missingCode(), servesCode);
+            sayMissingCode(report.missingCode());
             return report.missing().isEmpty()
                             && report.unread().isEmpty()
-                            && (report.missingCode().isEmpty() || !servesCode)
+                            && report.missingCode().isEmpty()
                             && report.brokenStreams().isEmpty()
                     ? ExitCode.of(report.damaged())
                     : ExitCode.DAMAGED;
@@ -134,17 +130,14 @@ final class JournalBackupCommand implements Callable<Integer> {
         }
     }
 
-    private void sayMissingCode(List<String> graphs, boolean servesCode) {
+    private void sayMissingCode(List<String> graphs) {
         if (!graphs.isEmpty()) {
             context.terminal()
-                    .error("the backup lacks the sent code of " + HumanFormat.count(graphs.size(), "graph")
-                            + ", the first being "
-                            + graphs.get(0)
-                            + (servesCode
-                                    ? ". The coordinator does not have it intact; run the program again, which sends it, or delete these graphs"
-                                    : ". A cluster serves code for backups only after \"akkord upgrade\"; copy the directory "
-                                            + ProgramCode.FOLDER + " of akkord.storage.checkpoints to "
-                                            + directory.resolve("checkpoints")));
+                    .error(
+                            "the backup lacks the sent code of " + HumanFormat.count(graphs.size(), "graph")
+                                    + ", the first being "
+                                    + graphs.get(0)
+                                    + ". The coordinator does not have it intact; run the program again, which sends it, or delete these graphs");
         }
     }
 }

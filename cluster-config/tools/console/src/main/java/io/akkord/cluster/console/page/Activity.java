@@ -3,7 +3,6 @@ package io.akkord.cluster.console.page;
 import io.akkord.actors.client.ClusterAdmin;
 import io.akkord.actors.operator.LiveTasks;
 import io.akkord.actors.protocol.AdminReply;
-import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.SettingsException;
@@ -16,7 +15,6 @@ import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.admin.PoolHistory;
 import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.graph.TaskNames;
-import java.util.List;
 
 /** Answers about the present, which only a running cluster knows. */
 record Activity(GraphSource source) {
@@ -28,7 +26,7 @@ record Activity(GraphSource source) {
     }
 
     Json pools() {
-        AdminReply.Pools known = knownPools();
+        AdminReply.Pools known = admin().requests().pools();
         return Json.object()
                 .put("pools", PoolsCommand.json(known.pools()))
                 .put("stepMillis", PoolHistory.STEP_MILLIS)
@@ -42,14 +40,6 @@ record Activity(GraphSource source) {
                                 .toList());
     }
 
-    private AdminReply.Pools knownPools() {
-        try {
-            return admin().requests().pools();
-        } catch (ClusterVersionException hasNoPools) {
-            return new AdminReply.Pools(List.of(), List.of());
-        }
-    }
-
     Json running() {
         return ActivityView.addTo(Json.object(), admin().tasks().running());
     }
@@ -61,21 +51,16 @@ record Activity(GraphSource source) {
         GraphSummary summary = admin.describe(graph)
                 .orElseThrow(() -> new GraphNotFoundException("the cluster has no graph " + graph));
         Json json = Search.json(summary);
-        try {
-            ActivityView.addTo(
-                    json,
-                    summary.status().state().isFinal()
-                            ? PendingTasks.NONE
-                            : admin.tasks().pending(graph));
-            return ActivityView.addTo(
-                    json,
-                    summary.status().dispatched() == 0
-                            ? WorkerActivity.NONE
-                            : admin.tasks().running(graph));
-        } catch (ClusterVersionException older) {
-            return ActivityView.addTo(ActivityView.addTo(json, PendingTasks.NONE), WorkerActivity.NONE)
-                    .put("note", String.valueOf(older.getMessage()));
-        }
+        ActivityView.addTo(
+                json,
+                summary.status().state().isFinal()
+                        ? PendingTasks.NONE
+                        : admin.tasks().pending(graph));
+        return ActivityView.addTo(
+                json,
+                summary.status().dispatched() == 0
+                        ? WorkerActivity.NONE
+                        : admin.tasks().running(graph));
     }
 
     /** The log of a graph, or the log and the stack of one task. */

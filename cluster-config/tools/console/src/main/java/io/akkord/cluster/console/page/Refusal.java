@@ -1,7 +1,6 @@
 package io.akkord.cluster.console.page;
 
 import io.akkord.api.AkkordException;
-import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.SettingsException;
@@ -18,9 +17,7 @@ record Refusal(int status, String message) {
             return new Refusal(404, message);
         } else if (cause instanceof GraphRejectedException) {
             return new Refusal(403, message);
-        } else if (cause instanceof SettingsException
-                || cause instanceof ClusterVersionException
-                || cause instanceof IllegalArgumentException) {
+        } else if (cause instanceof SettingsException || cause instanceof IllegalArgumentException) {
             return new Refusal(400, message);
         } else if (cause instanceof AkkordException) {
             return new Refusal(503, message);

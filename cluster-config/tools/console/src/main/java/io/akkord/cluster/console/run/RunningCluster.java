@@ -2,7 +2,6 @@ package io.akkord.cluster.console.run;
 
 import io.akkord.actors.client.ClusterAdmin;
 import io.akkord.actors.client.ClusterSession;
-import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
@@ -19,6 +18,7 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.replay.HistoryVerifier;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.store.IndexUnusableException;
 import io.akkord.persistence.store.JournalStore;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,7 @@ public final class RunningCluster implements GraphSource {
     public GraphPage search(GraphQuery query, String cursor, int limit) {
         try {
             return admin().search(query, cursor, limit);
-        } catch (ClusterVersionException withoutIndex) {
+        } catch (IndexUnusableException _) {
             return unindexed.search(admin(), query, cursor, limit);
         }
     }

@@ -32,7 +32,7 @@ public final class ValueText {
 
     private ValueText() {}
 
-    /** Empty if the value needs classes, as those of cluster version 2 do. */
+    /** Empty if the value needs classes, as those that release 0.2 has stored do. */
     public static Optional<String> of(byte[] encoded) {
         ValueText writer = new ValueText();
         try {
