@@ -3,7 +3,7 @@ akkord.conf: |
   akkord {
     name = {{ .Release.Name | quote }}
     profile = [secure, postgresql]
-    discovery { method = kubernetes, coordinators = {{ .Values.coordinators.replicas }} }
+    discovery.method = kubernetes
     tls.directory = /etc/akkord/certs
     http.host = ${POD_IP}
     worker { slots = {{ .Values.workers.slots }}, leave-timeout = {{ .Values.workers.leaveSeconds }} s }

@@ -59,7 +59,7 @@ data:
     akkord {
       name = "akkord"
       profile = [secure, postgresql]
-      discovery { method = kubernetes, coordinators = 3 }
+      discovery.method = kubernetes
       tls.directory = /etc/akkord/certs
       http.host = ${POD_IP}
       worker { slots = 2, leave-timeout = 60 s }
@@ -143,7 +143,7 @@ spec:
       annotations:
         "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes": "work,tmp"
         # Other settings make other pods.
-        checksum/settings: b5ca6ae2c519ddab2cb8e2d49ba50a2ce2645a0e4f589b7914640c211a168991
+        checksum/settings: 169273def47c583feb43665cb2b414d9243d57bed051dee78d3ad19da4d1e7b6
     spec:
       serviceAccountName: akkord
       enableServiceLinks: false
@@ -218,7 +218,7 @@ spec:
       annotations:
         "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes": "work,tmp"
         # Other settings make other pods.
-        checksum/settings: b5ca6ae2c519ddab2cb8e2d49ba50a2ce2645a0e4f589b7914640c211a168991
+        checksum/settings: 169273def47c583feb43665cb2b414d9243d57bed051dee78d3ad19da4d1e7b6
     spec:
       serviceAccountName: akkord
       enableServiceLinks: false

@@ -60,7 +60,7 @@ spec:
       annotations:
         "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes": "work,tmp"
         # Other settings make other pods.
-        checksum/settings: b5ca6ae2c519ddab2cb8e2d49ba50a2ce2645a0e4f589b7914640c211a168991
+        checksum/settings: 169273def47c583feb43665cb2b414d9243d57bed051dee78d3ad19da4d1e7b6
     spec:
       serviceAccountName: akkord-scaler
       enableServiceLinks: false

@@ -128,8 +128,6 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     private Effect<CatalogueEvent, CatalogueState> onCommand(CatalogueCommand command) {
         if (command instanceof Run run) {
             run.action().run();
-        } else if (command instanceof IndexLoading.Built built) {
-            catalogue().flush(() -> loading.built(built));
         } else if (command instanceof PruneNow prune) {
             catalogue().pruneNow(() -> prune.done().complete(true));
         } else if (!catalogue().handle(command)) {
@@ -155,9 +153,9 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
 
     @Override
     void recovered(CatalogueState state) {
-        catalogue = new Catalogue(state, retention, timers, new Host(state));
-        if (damage.isEmpty() && (state.isIndexed() || loading.isKept())) {
-            loading.load(state.isIndexed());
+        catalogue = new Catalogue(state, retention, timers, new Host());
+        if (damage.isEmpty()) {
+            loading.load();
         } else {
             start(state);
         }
@@ -173,8 +171,8 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     }
 
     /** A submission need not wait until the index is read, because its graph is already in it. */
-    private Effect<CatalogueEvent, CatalogueState> onWhileLoading(CatalogueState state, CatalogueCommand command) {
-        if (state.isIndexed() && command instanceof CatalogueCommand.EnterGraph enter) {
+    private Effect<CatalogueEvent, CatalogueState> onWhileLoading(CatalogueCommand command) {
+        if (command instanceof CatalogueCommand.EnterGraph enter) {
             enter.replyTo().tell(new CatalogueReply.Entered(enter.graph()));
             loading.hold(new CatalogueCommand.EnterGraph(enter.graph(), nobody()));
         } else {
@@ -186,7 +184,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     private Effect<CatalogueEvent, CatalogueState> onLoaded(CatalogueState state, IndexLoading.Loaded loaded) {
         loaded.error()
                 .ifPresent(error -> context.getLog().error("the index of graphs cannot be read: {}", error.toString()));
-        if (state.isIndexed() && loaded.error().isPresent()) {
+        if (loaded.error().isPresent()) {
             if (!(loaded.error().get() instanceof IndexUnusableException lasting) || !ReadFailures.isDamage(lasting)) {
                 return Effect().stop();
             }
@@ -221,14 +219,8 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     }
 
     private final class Host implements CatalogueHost {
-        private final CatalogueState state;
-
         /** The node may still be starting its supervisors until the first tick, which repeats the calls that were dropped. */
         private boolean hasTicked;
-
-        Host(CatalogueState state) {
-            this.state = state;
-        }
 
         @Override
         public Recipient<CatalogueCommand> address() {
@@ -328,9 +320,6 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         public void onTick(int openGraphs, Map<String, Accounts.Use> useByOwner) {
             hasTicked = true;
             Statistics.get(context.getSystem()).catalogueHas(openGraphs, useByOwner);
-            if (!state.isIndexed() && damage.isEmpty()) {
-                loading.eachSecond();
-            }
         }
     }
 }

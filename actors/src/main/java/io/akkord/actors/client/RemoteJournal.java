@@ -104,11 +104,6 @@ final class RemoteJournal implements JournalStore {
         return true;
     }
 
-    @Override
-    public int clusterVersion() {
-        return ClusterVersion.NEWEST;
-    }
-
     private List<StoredName> namesBehind(String key) {
         return channel.ask(AdminReply.Names.class, asker -> new AdminCommand.ListNames(key, asker))
                 .names();

@@ -17,7 +17,6 @@ import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.chain.HighWaterMarkFiles;
 import io.akkord.persistence.replay.LocalSnapshots;
 import io.akkord.persistence.store.GraphIndex;
-import io.akkord.persistence.store.IndexUnusableException;
 import io.akkord.persistence.store.Tombstone;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,8 +58,6 @@ public final class GraphPruner {
     /** How a request has ended. */
     enum Outcome {
         GONE,
-        /** Nothing was changed, because the journal has no index that can be used. */
-        NO_INDEX,
         /** The graph may be as it was, or be pruned in part. Its history has to be read again. */
         UNSURE
     }
@@ -163,7 +160,7 @@ public final class GraphPruner {
             return;
         }
         plans(batch)
-                .thenCompose(plans -> giveUp(plans, batch))
+                .thenCompose(plans -> giveUp(plans))
                 .thenComposeAsync(this::deleteFiles, disk)
                 .thenCompose(this::deleteHistories)
                 .whenCompleteAsync((gone, error) -> end(batch, gone == null ? List.of() : gone, error), disk);
@@ -198,24 +195,14 @@ public final class GraphPruner {
                 });
     }
 
-    private CompletionStage<List<PruningPlan>> giveUp(List<PruningPlan> plans, List<Request> batch) {
+    private CompletionStage<List<PruningPlan>> giveUp(List<PruningPlan> plans) {
         if (plans.isEmpty()) {
             return CompletableFuture.completedStage(plans);
         }
         return patiently(index.get().giveUp(tombstones(plans)))
-                .whenComplete((done, error) -> {
-                    if (error != null && isRefusal(error)) {
-                        batch.forEach(request -> request.done().complete(Outcome.NO_INDEX));
-                    }
-                })
                 .thenApply(done -> plans.stream()
                         .filter(plan -> done.contains(plan.graph()))
                         .toList());
-    }
-
-    /** A shared journal changes nothing if it refuses the statement. After a fault of a local disk, nobody knows. */
-    private boolean isRefusal(Throwable error) {
-        return settings.storage().backend().isShared() && Results.causeOf(error) instanceof IndexUnusableException;
     }
 
     /** Gives the plans of the graphs whose stored results and snapshot files are gone. */
@@ -274,7 +261,7 @@ public final class GraphPruner {
     }
 
     private void end(List<Request> batch, List<PruningPlan> gone, @Nullable Throwable error) {
-        if (error != null && !isRefusal(error)) {
+        if (error != null) {
             LOG.warn(
                     "{} graphs could not be pruned yet: {}",
                     batch.size(),

@@ -3,17 +3,14 @@ package io.akkord.actors.index;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.entity.Backlog;
 import io.akkord.actors.inline.JournalInlineResults;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.name.PrunedGraph;
 import io.akkord.core.name.RestingGraph;
 import io.akkord.core.name.UserNames;
-import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.Recipient;
@@ -62,7 +59,6 @@ public final class IndexEntry {
         END
     }
 
-    private final ActorContext<GraphCommand> context;
     private final Backlog<GraphCommand> backlog;
     private final GraphId id;
     private final GraphIndex index;
@@ -85,7 +81,6 @@ public final class IndexEntry {
             GraphId id,
             NodeSettings settings,
             boolean isNew) {
-        this.context = context;
         this.backlog = backlog;
         this.id = id;
         this.index = JournalIndex.of(context.getSystem());
@@ -135,8 +130,7 @@ public final class IndexEntry {
     }
 
     /**
-     * Has the pruner delete a graph that has ended. If the cluster or its journal has no index, the supervisor goes on
-     * and deletes the graph itself, unless the name has to be kept.
+     * Has the pruner delete a graph that has ended.
      *
      * @param head the last event that is committed
      */
@@ -149,9 +143,9 @@ public final class IndexEntry {
         CompletableFuture<GraphPruner.Outcome> outcome = pruning;
         pruning = null;
         if (outcome != null) {
-            return afterPruning(outcome.join(), prune, state);
+            return outcome.join() == GraphPruner.Outcome.GONE ? Step.GONE : Step.END;
         }
-        if (!state.isEnded() || !ClusterVersions.get(context.getSystem()).supports(ClusterFeature.KEPT_NAMES)) {
+        if (!state.isEnded()) {
             return Step.GO_ON;
         }
         if (state.eventNumber() == head.number()) {
@@ -160,21 +154,6 @@ public final class IndexEntry {
             backlog.repeatAfter(outcome, prune);
         }
         // A state that is ahead of the journal is recorded first, and whoever wants the graph pruned asks again.
-        return Step.NOTHING;
-    }
-
-    private Step afterPruning(GraphPruner.Outcome outcome, GraphCommand.PruneGraph prune, GraphView state) {
-        if (outcome != GraphPruner.Outcome.NO_INDEX) {
-            return outcome == GraphPruner.Outcome.GONE ? Step.GONE : Step.END;
-        }
-        if (!NameRecord.isDue(id, state, retention, System.currentTimeMillis())) {
-            return Step.GO_ON;
-        }
-        LOG.warn(
-                "graph {} is not pruned, because the journal has no usable table for its name; the owner of the"
-                        + " schema can add it with \"akkord journal create-schema\", and must grant privileges on it",
-                id);
-        prune.replyTo().tell(new CatalogueCommand.GraphStays(id.value()));
         return Step.NOTHING;
     }
 
@@ -221,8 +200,7 @@ public final class IndexEntry {
      * @param lastEvent the last one that is committed; nothing is noted of a state that is ahead of it
      */
     public void rest(GraphView state, long lastEvent) {
-        if (state.eventNumber() == lastEvent
-                && ClusterVersions.get(context.getSystem()).supports(ClusterFeature.GRAPH_INDEX)) {
+        if (state.eventNumber() == lastEvent) {
             RestingGraph.of(id, state)
                     .ifPresent(graph -> logFailure(index.rest(id, lastEvent, IndexCodec.encode(graph))));
         }

@@ -8,11 +8,9 @@ import akka.actor.typed.javadsl.StashBuffer;
 import io.akkord.actors.admin.LiveJournal;
 import io.akkord.actors.entity.ReplayedTimeline;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.GraphId;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
@@ -168,8 +166,7 @@ public final class RestingSupervisor {
     }
 
     private boolean mayWrite() {
-        return ClusterVersions.get(system).supports(ClusterFeature.GRAPH_INDEX)
-                && !node.space().isAtLeast(SpaceLevel.NO_WRITES);
+        return !node.space().isAtLeast(SpaceLevel.NO_WRITES);
     }
 
     private void answer(GraphCommand question, RestingGraph graph) {

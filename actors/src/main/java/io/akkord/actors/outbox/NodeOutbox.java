@@ -5,9 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.api.GraphId;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.name.UserNames;
 import io.akkord.core.outbox.OutboxRequest;
 import io.akkord.core.protocol.ClientReply;
@@ -86,7 +84,7 @@ public final class NodeOutbox implements Extension {
      * catalogue and clients repeat such requests.
      */
     public void unlessPending(String graph, Runnable forget) {
-        if (!exists()) {
+        if (!isInDatabase) {
             forget.run();
             return;
         }
@@ -98,7 +96,7 @@ public final class NodeOutbox implements Extension {
     }
 
     private CompletionStage<Boolean> hasPending(String graph, boolean countsSignals) {
-        Optional<GraphId> name = exists() ? userName(graph) : Optional.empty();
+        Optional<GraphId> name = isInDatabase ? userName(graph) : Optional.empty();
         if (name.isEmpty()) {
             return CompletableFuture.completedStage(false);
         }
@@ -132,10 +130,6 @@ public final class NodeOutbox implements Extension {
                             OutboxRequest.part(bytes, Math.min(end, read.part())),
                             read.part() >= end));
         });
-    }
-
-    private boolean exists() {
-        return isInDatabase && ClusterVersions.get(system).supports(ClusterFeature.OUTBOX);
     }
 
     private JournalPool pool() {

@@ -9,10 +9,8 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.Members;
 import io.akkord.api.Results;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.Redaction;
 import io.akkord.core.outbox.OutboxDelivery;
 import io.akkord.persistence.outbox.OutboxTable;
@@ -46,7 +44,6 @@ final class OutboxRelay extends AbstractBehavior<OutboxRelay.Message> {
 
     private final TimerScheduler<Message> timers;
     private final OutboxCourier courier;
-    private final ClusterVersions versions;
 
     /** Nothing is expected at the start. */
     private long activeNanos = System.nanoTime() - Duration.ofMinutes(1).toNanos();
@@ -61,7 +58,6 @@ final class OutboxRelay extends AbstractBehavior<OutboxRelay.Message> {
         super(context);
         this.timers = timers;
         this.courier = courier;
-        this.versions = ClusterVersions.get(context.getSystem());
         timers.startTimerWithFixedDelay(Prompt.REMIND, Prompt.REMIND, Duration.ofMinutes(1), Duration.ofHours(1));
         pollWithin(Duration.ZERO);
     }
@@ -100,7 +96,7 @@ final class OutboxRelay extends AbstractBehavior<OutboxRelay.Message> {
     }
 
     private Behavior<Message> poll() {
-        if (rows >= MOST_ROWS || bytes >= MOST_BYTES || !versions.supports(ClusterFeature.OUTBOX) || !isMember()) {
+        if (rows >= MOST_ROWS || bytes >= MOST_BYTES || !isMember()) {
             return pollLater();
         }
         isPolling = true;
@@ -149,9 +145,7 @@ final class OutboxRelay extends AbstractBehavior<OutboxRelay.Message> {
     }
 
     private Behavior<Message> remind() {
-        if (versions.supports(ClusterFeature.OUTBOX)) {
-            courier.reportRefused();
-        }
+        courier.reportRefused();
         return this;
     }
 }

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes everything of a graph that was given up, if the cluster has no index or its {@code GraphPruner} was broken off:
+ * Deletes everything of a graph that was given up, if the disk is too full for the {@code GraphPruner} or its work was broken off:
  * stored results, snapshots, and all events but the one that says so,
  * which is the last; the index may take that one too. Whatever is broken off is done again in the next life. Meanwhile the graph answers nobody. For the
  * supervisor's thread.

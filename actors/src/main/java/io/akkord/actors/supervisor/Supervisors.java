@@ -7,9 +7,7 @@ import akka.actor.typed.ExtensionId;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.index.RestingSupervisor;
 import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.api.GraphId;
-import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.execution.log.LogFields;
 import io.akkord.persistence.schema.GraphEventSchema;
@@ -35,12 +33,8 @@ public interface Supervisors extends Extension {
     /** What the supervisor of this graph does. */
     static Behavior<GraphCommand> behavior(String graph, Environment environment) {
         GraphId id = new GraphId(graph);
-        // The gateway of a worker, which its tasks use, does not know the cluster's version.
-        Behavior<GraphCommand> supervisor = Behaviors.setup(context -> ClusterVersions.get(context.getSystem())
-                .refusalOf(id)
-                .map(why -> RefusingReplies.briefly(graph, new ClientReply.Refused(why)))
-                .orElseGet(() ->
-                        id.isTransient() ? TransientSupervisor.create(graph, environment) : durable(id, environment)));
+        Behavior<GraphCommand> supervisor =
+                id.isTransient() ? TransientSupervisor.create(graph, environment) : durable(id, environment);
         return LogFields.WANTED ? namingGraph(graph, supervisor) : supervisor;
     }
 

@@ -33,6 +33,7 @@ import io.akkord.core.quota.Usage;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.schema.CatalogueEventSchema;
+import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.JournalBackend;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,6 +63,7 @@ class CatalogueKeeperTest {
     private static ActorTestKit kit;
     private static PersistenceTestKit journal;
 
+    private final EmptyIndex index = new EmptyIndex();
     private TestProbe<CatalogueReply> client;
     private ActorRef<CatalogueCommand> catalogue;
 
@@ -85,11 +87,7 @@ class CatalogueKeeperTest {
         journal.clearAll();
         client = kit.createTestProbe();
         catalogue = kit.spawn(CatalogueKeeper.create(
-                TestNode.storage(directory),
-                settings(),
-                new ClusterLoad(),
-                AbandonedGraphs.thatGoOn(),
-                new EmptyIndex()));
+                TestNode.storage(directory), settings(), new ClusterLoad(), AbandonedGraphs.thatGoOn(), index));
     }
 
     private NodeSettings.Coordinator settings() {
@@ -103,16 +101,17 @@ class CatalogueKeeperTest {
     private void restart() {
         kit.stop(catalogue, PATIENCE);
         catalogue = kit.spawn(CatalogueKeeper.create(
-                TestNode.storage(directory),
-                settings(),
-                new ClusterLoad(),
-                AbandonedGraphs.thatGoOn(),
-                new EmptyIndex()));
+                TestNode.storage(directory), settings(), new ClusterLoad(), AbandonedGraphs.thatGoOn(), index));
     }
 
     private CatalogueReply enter(String graph) {
         catalogue.tell(new CatalogueCommand.EnterGraph(graph, ActorRecipient.of(client.ref())));
         return client.receiveMessage(PATIENCE);
+    }
+
+    private void indexEndedAndOpen() {
+        index.put("a", new IndexedState("COMPLETED", 1));
+        index.put("b", IndexedState.OPEN);
     }
 
     private CatalogueReply list() {
@@ -128,55 +127,36 @@ class CatalogueKeeperTest {
         catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())));
         catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())));
         assertThat(list()).isEqualTo(new CatalogueReply.Listing(List.of("b"), List.of("a")));
-        assertThat(journal.persistedInStorage(ID)).hasSize(4);
+        indexEndedAndOpen();
         restart();
         assertThat(list()).isEqualTo(new CatalogueReply.Listing(List.of("b"), List.of("a")));
     }
 
     @Test
-    void anEndIsRecordedWithTheNextEntryOrWithinASecond() {
-        enter("a");
-        catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())));
-        assertThat(enter("a")).isEqualTo(new CatalogueReply.Entered("a"));
-        assertThat(journal.persistedInStorage(ID)).hasSize(4);
-        catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())));
-        client.awaitAssert(
-                PATIENCE,
-                Duration.ofMillis(100),
-                () -> assertThat(journal.persistedInStorage(ID)).hasSize(5));
-        assertThat(list()).isEqualTo(new CatalogueReply.Listing(List.of(), List.of("a")));
-    }
-
-    @Test
-    void theHistoryStaysAsSmallAsWhatItSays() {
+    void theHistoryDoesNotGrowWithTheGraphs() {
         enter("stays");
+        list();
+        int before = journal.persistedInStorage(ID).size();
         for (int i = 0; i < 1500; i++) {
             catalogue.tell(new CatalogueCommand.EnterGraph(
                     "g" + i, ActorRecipient.of(kit.system().ignoreRef())));
             catalogue.tell(new CatalogueCommand.LeaveGraph("g" + i, "COMPLETED", 1, ActorRecipient.of(client.ref())));
         }
-        CatalogueReply before = list();
-        client.awaitAssert(
-                PATIENCE,
-                Duration.ofMillis(100),
-                () -> assertThat(journal.persistedInStorage(ID)).hasSizeLessThan(1100));
-        assertThat(((CatalogueReply.Listing) before).open()).containsExactly("stays");
-        restart();
-        assertThat(list()).isEqualTo(before);
+        assertThat(((CatalogueReply.Listing) list()).open()).containsExactly("stays");
+        assertThat(journal.persistedInStorage(ID)).hasSize(before);
     }
 
     @Test
-    void aFailedWriteIsNotAcknowledgedAndTheCatalogueComesBack() {
-        enter("a");
+    void theCatalogueComesBackAfterAFailedWrite() {
+        list();
+        kit.stop(catalogue, PATIENCE);
+        journal.clearAll();
         journal.failNextPersisted(ID);
-        catalogue.tell(new CatalogueCommand.EnterGraph("lost", ActorRecipient.of(client.ref())));
-        client.awaitAssert(PATIENCE, Duration.ofMillis(100), () -> {
-            catalogue.tell(new CatalogueCommand.EnterGraph("b", ActorRecipient.of(client.ref())));
-            return client.expectMessage(Duration.ofMillis(500), new CatalogueReply.Entered("b"));
-        });
-        TestProbe<CatalogueReply> other = kit.createTestProbe();
-        catalogue.tell(new CatalogueCommand.ListGraphs(ActorRecipient.of(other.ref())));
-        assertThat(other.receiveMessage(PATIENCE)).isEqualTo(new CatalogueReply.Listing(List.of("a", "b"), List.of()));
+        indexEndedAndOpen();
+        catalogue = inADatabase();
+
+        assertThat(firstAnswer()).isEqualTo(new CatalogueReply.Listing(List.of("b"), List.of("a")));
+        assertThat(journal.persistedInStorage(ID)).isNotEmpty();
     }
 
     @Test
@@ -185,11 +165,7 @@ class CatalogueKeeperTest {
         kit.stop(catalogue, PATIENCE);
         journal.failNextRead(ID, new IllegalStateException("the disk is on fire"));
         catalogue = kit.spawn(CatalogueKeeper.create(
-                TestNode.storage(directory),
-                settings(),
-                new ClusterLoad(),
-                AbandonedGraphs.thatGoOn(),
-                new EmptyIndex()));
+                TestNode.storage(directory), settings(), new ClusterLoad(), AbandonedGraphs.thatGoOn(), index));
         CatalogueReply reply = client.awaitAssert(PATIENCE, Duration.ofMillis(10), () -> {
             catalogue.tell(new CatalogueCommand.ListGraphs(ActorRecipient.of(client.ref())));
             return client.expectMessageClass(CatalogueReply.Unusable.class, Duration.ofMillis(50));
@@ -207,23 +183,19 @@ class CatalogueKeeperTest {
 
     @Test
     void aDamagedCatalogueTakesNothingAndSaysWhere() throws IOException {
-        enter("a");
-        enter("b");
+        list();
         kit.stop(catalogue, PATIENCE);
+        int events = journal.persistedInStorage(ID).size();
         HighWaterMark.delete(marks(), ID);
         catalogue = kit.spawn(CatalogueKeeper.create(
-                TestNode.storage(directory),
-                settings(),
-                new ClusterLoad(),
-                AbandonedGraphs.thatGoOn(),
-                new EmptyIndex()));
+                TestNode.storage(directory), settings(), new ClusterLoad(), AbandonedGraphs.thatGoOn(), index));
         assertThat(List.of(enter("c"), list()))
                 .allSatisfy(reply -> assertThat(((CatalogueReply.Unusable) reply).message())
-                        .contains("damaged at event 4")
+                        .contains("damaged at event " + (events + 1))
                         .contains("repair"));
         catalogue.tell(new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())));
         assertThat(list()).isInstanceOf(CatalogueReply.Unusable.class);
-        assertThat(journal.persistedInStorage(ID)).hasSize(3);
+        assertThat(journal.persistedInStorage(ID)).hasSize(events);
         assertThat(HighWaterMark.ids(marks())).isEmpty();
     }
 
@@ -263,7 +235,7 @@ class CatalogueKeeperTest {
                 settings(),
                 new ClusterLoad(),
                 AbandonedGraphs.thatGoOn(),
-                new EmptyIndex()));
+                index));
     }
 
     private CatalogueReply firstAnswer() {
@@ -275,6 +247,7 @@ class CatalogueKeeperTest {
 
     @Test
     void eventsThatAreDeletedWhileADatabaseIsReadAreNoDamage() {
+        list();
         kit.stop(catalogue, PATIENCE);
         journal.clearAll();
         List<Object> stored = withGap();
@@ -287,6 +260,7 @@ class CatalogueKeeperTest {
             }
             return ProcessingSuccess.getInstance();
         });
+        indexEndedAndOpen();
         catalogue = inADatabase();
 
         assertThat(firstAnswer()).isEqualTo(new CatalogueReply.Listing(List.of("b"), List.of("a")));
@@ -294,6 +268,7 @@ class CatalogueKeeperTest {
 
     @Test
     void aGapThatTheNextReplayFindsTooIsDamage() {
+        list();
         kit.stop(catalogue, PATIENCE);
         journal.clearAll();
         journal.persistForRecovery(ID, withGap());

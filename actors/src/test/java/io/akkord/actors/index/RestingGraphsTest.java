@@ -1,8 +1,6 @@
 package io.akkord.actors.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -10,7 +8,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.NodeRuntime;
 import io.akkord.actors.client.ClusterSession;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.Ops;
 import io.akkord.actors.node.Patience;
@@ -26,14 +23,12 @@ import io.akkord.actors.worker.WorkerHost;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
-import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Task;
 import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.admin.PendingTasks;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.name.RestingGraph;
@@ -46,10 +41,8 @@ import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.HistoryChangedException;
-import io.akkord.persistence.store.StoredVersion;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -179,56 +172,6 @@ class RestingGraphsTest {
     }
 
     @Test
-    void aClusterOfTheOldVersionTakesOnlyOldNamesAndWritesNoIndex() {
-        NodeSettings settings = TestSettings.in(directory).get();
-        try (WorkerHost host = WorkerHost.start(settings, getClass().getClassLoader());
-                TestNode node = TestNode.start(settings, host)) {
-            ClusterVersions.get(node.system()).follow(new OldJournal());
-
-            assertThatThrownBy(() -> node.session().compute(ID.value(), Task.call(Ops::constant)))
-                    .isInstanceOf(GraphRejectedException.class)
-                    .hasMessageContaining("akkord upgrade");
-            node.session().compute("plain", Task.call(Ops::constant));
-            node.session().admin().prune(new GraphId("plain"), true);
-            assertThat(Patience.get(JournalIndex.of(node.system()).names("", 1)))
-                    .isEmpty();
-        }
-    }
-
-    @Test
-    void aRunningCatalogueChangesToTheIndexWhenTheVersionIsRaised() {
-        NodeSettings settings = TestSettings.in(directory).get();
-        ActorSystem<Void> system = TestNode.startSystem(settings.storage());
-        ClusterVersions.get(system).follow(new OldJournal());
-        try (NodeRuntime runtime = NodeRuntime.start(system, settings, Optional.empty());
-                ClusterSession session = runtime.session()) {
-            session.submit("before", Task.awaiting("go", String.class));
-            Patience.get(
-                    session.submit("ended", Task.awaiting("go", String.class)).cancel("enough"));
-            assertThat(catalogueTypes(session)).contains("GraphOpened").doesNotContain("CatalogueIndexed");
-
-            ClusterVersions.get(system).raise();
-            session.submit("meanwhile", Task.awaiting("go", String.class));
-            TestProbe.create(system)
-                    .awaitAssert(
-                            PATIENCE,
-                            Duration.ofMillis(50),
-                            () -> assertThat(catalogueTypes(session))
-                                    .containsExactly("CatalogueRestated", "CatalogueIndexed"));
-            session.submit("after", Task.awaiting("go", String.class));
-
-            assertThat(catalogueTypes(session)).hasSize(2);
-            assertThat(session.admin().ids(false))
-                    .extracting(GraphId::value)
-                    .containsExactly("after", "before", "meanwhile");
-            assertThat(session.admin().ids(true)).hasSize(4);
-        } finally {
-            system.terminate();
-            Patience.get(system.getWhenTerminated());
-        }
-    }
-
-    @Test
     void whatAnEndedProgramLeftIsFoundAndDescribedWithoutASupervisor() {
         NodeSettings settings = TestSettings.in(directory).get();
         try (TestNode node = TestNode.startWithoutWorker(settings)) {
@@ -259,29 +202,5 @@ class RestingGraphsTest {
         return session.admin().searchAll(GraphQuery.of(GraphQuery.Scope.ALL)).requireComplete().stream()
                 .map(ListedGraph::summary)
                 .toList();
-    }
-
-    private static List<String> catalogueTypes(ClusterSession session) {
-        List<String> types = new ArrayList<>();
-        assertThatNoException()
-                .isThrownBy(() -> session.admin()
-                        .journal()
-                        .forEach("catalogue", event -> types.add(event.record().type())));
-        return types;
-    }
-
-    private static final class OldJournal implements StoredVersion {
-        @Override
-        public int read() {
-            return ClusterVersion.OLDEST;
-        }
-
-        @Override
-        public void raise(int version) {}
-
-        @Override
-        public boolean isShared() {
-            return false;
-        }
     }
 }

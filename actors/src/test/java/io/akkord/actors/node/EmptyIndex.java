@@ -10,13 +10,21 @@ import io.akkord.persistence.store.StoredName;
 import io.akkord.persistence.store.Tombstone;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
 
-/** The index of a journal that has none, such as that of Akka's test kit. */
+/** Stands in for the index of a journal that has none, such as that of Akka's test kit. It has only the states that a test puts there. */
 public final class EmptyIndex implements GraphIndex {
+
+    private final NavigableMap<String, IndexedState> states = new ConcurrentSkipListMap<>();
+
+    public void put(String key, IndexedState state) {
+        states.put(key, state);
+    }
 
     @Override
     public CompletionStage<Optional<StoredName>> name(GraphId graph) {
@@ -24,13 +32,9 @@ public final class EmptyIndex implements GraphIndex {
     }
 
     @Override
-    public CompletionStage<Boolean> build() {
-        return CompletableFuture.completedFuture(false);
-    }
-
-    @Override
     public CompletionStage<List<Map.Entry<String, IndexedState>>> states(String behind, int most) {
-        return refusal();
+        return CompletableFuture.completedFuture(
+                states.tailMap(behind, false).entrySet().stream().limit(most).toList());
     }
 
     @Override

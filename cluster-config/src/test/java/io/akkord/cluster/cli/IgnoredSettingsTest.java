@@ -48,7 +48,6 @@ class IgnoredSettingsTest {
                     --profile=coordinator,worker | akkord.roles = [coordinator] | warning the profile worker has no effect
                     --role=coordinator | akkord.tls.directory = certs | warning akkord.tls.directory (a.conf:1) has no effect
                     --role=coordinator | akkord.http.host = localhost | warning akkord.http.host (a.conf:1) has no effect
-                    --role=coordinator | akkord.discovery.coordinators = 5 | warning akkord.discovery.coordinators (a.conf:1) has no effect
                     --slots=1 | akkord.local.java-options = [-Xmx1g] | warning akkord.local.java-options (a.conf:1) has no effect
                     --role=coordinator | akkord.local.processes = 2 | ok akkord.local.processes (a.conf:1) has no effect
                     --role=coordinator | akkord.worker.resources.gpu = 2 | ok akkord.worker.resources (a.conf:1) has no effect

@@ -1,16 +1,12 @@
 package io.akkord.persistence.lease;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.DaemonThreads;
-import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.membership.CoordinatorLease;
 import io.akkord.core.membership.GossipView;
 import io.akkord.core.membership.LeaseRow;
 import io.akkord.core.membership.LeaseStep;
 import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.clock.SleeplessClock;
-import io.akkord.persistence.postgres.AddedTables;
-import io.akkord.persistence.postgres.FoundingLock;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresProblems;
 import io.akkord.persistence.store.JournalOpenElsewhereException;
@@ -31,17 +27,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renews the lease of one holder on a thread of its own, and carries out what {@link CoordinatorLease} decides. Until the
- * cluster's version is raised, it also holds the advisory lock of older releases. This class is thread-safe.
+ * Renews the lease of one holder on a thread of its own, and carries out what {@link CoordinatorLease} decides. This
+ * class is thread-safe.
  */
 public final class JournalLease implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(JournalLease.class);
     private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
     private static final Duration OF_TOOL = Duration.ofSeconds(10);
-
-    /** After an upgrade, a removed coordinator of an older release may try to found a cluster for this long. */
-    private static final long OLD_LOCK_MINUTES = 10;
 
     /**
      * @param stableAfter how long a partition must last before the smaller side leaves
@@ -54,7 +47,6 @@ public final class JournalLease implements AutoCloseable {
     private final Peers peers;
     private final CoordinatorLease rules;
     private final LeaseRows table;
-    private final FoundingLock oldLock;
     private final long startedNanos = AwakeClock.nanoTime();
     private final Map<String, Long> warnedNanos = new HashMap<>();
     private final CompletableFuture<JournalOpenElsewhereException> refused = new CompletableFuture<>();
@@ -62,9 +54,6 @@ public final class JournalLease implements AutoCloseable {
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
     private volatile long servesUntilNanos = SleeplessClock.nanoTime();
-    private volatile boolean isAdvisory;
-    private boolean isEnforced;
-    private boolean hasJoined;
     private boolean hasRow;
 
     private JournalLease(PostgresAccess access, Settings settings, Peers peers) {
@@ -74,7 +63,6 @@ public final class JournalLease implements AutoCloseable {
         this.rules = new CoordinatorLease(settings.self(), settings.stableAfter());
         this.table = new LeaseRows(
                 access, "akkord lease", settings.self().lease().multipliedBy(2).dividedBy(5));
-        this.oldLock = new FoundingLock(access, settings.self().id());
     }
 
     public static JournalLease start(PostgresAccess access, Settings settings, Peers peers) {
@@ -102,8 +90,7 @@ public final class JournalLease implements AutoCloseable {
     }
 
     private void run() {
-        try (table;
-                oldLock) {
+        try (table) {
             Duration pause = Duration.ZERO;
             while (!stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
                 pause = tryRound() ? Duration.ZERO : rules.pause();
@@ -143,22 +130,11 @@ public final class JournalLease implements AutoCloseable {
         if (peers.isJoinedByApplication() && !gossip.isMember()) {
             return false;
         }
-        hasJoined |= gossip.isMember();
-        isEnforced = isEnforced || ClusterFeature.COORDINATOR_LEASES.isIn(table.version());
-        if (!isEnforced && !keepOldLock()) {
-            return false;
-        }
-
         LeaseRow own = rules.nextRenewal(gossip, SleeplessClock.nanoTime());
         hasRow = true;
         table.renew(own);
-        List<LeaseStep> steps = rules.renewed(table.rows(), isEnforced, SleeplessClock.nanoTime());
+        List<LeaseStep> steps = rules.renewed(table.rows(), true, SleeplessClock.nanoTime());
         servesUntilNanos = rules.servesUntilNanos();
-        if (isEnforced && isAdvisory) {
-            isAdvisory = false;
-            long minutes = hasJoined && !settings.self().address().isEmpty() ? OLD_LOCK_MINUTES : 0;
-            Delays.executor(minutes, TimeUnit.MINUTES).execute(oldLock::close);
-        }
         peers.afterRenewal();
         for (LeaseStep step : steps) {
             if (carryOut(step, own)) {
@@ -168,63 +144,32 @@ public final class JournalLease implements AutoCloseable {
         return false;
     }
 
-    /** Returns whether the schema has lease rows as well. */
-    private boolean keepOldLock() throws SQLException {
-        isAdvisory = true;
-        boolean hasRows = hasRow
-                || new AddedTables(access.schema()).unusable(table.connection()).isEmpty();
-        if (!hasJoined) {
-            peers.joinOlderRelease();
-            if (!hasRows && mayFound()) {
-                join(List.of());
-            }
-        } else if (!settings.self().address().isEmpty()) {
-            oldLock.hold();
-        } else if (!oldLock.holdExclusively()) {
-            resign("another node took the journal's lock while this program had no connection to the database");
-        }
-        return hasRows;
-    }
-
-    private boolean mayFound() throws SQLException {
-        if (isEnforced || hasJoined || oldLock.tryFound()) {
-            return true;
-        }
-        String hint = table.isPooled()
-                ? " (a pooler in transaction mode keeps the lock of cluster version 3 until it reconnects; connect directly until the version is raised)"
-                : "";
-        oldLock.holders().ifPresent(names -> report(names + hint, List.of()));
-        return false;
-    }
-
     private boolean carryOut(LeaseStep step, LeaseRow own) throws SQLException {
-        if (step instanceof LeaseStep.Found) {
-            return mayFound() && table.found(own);
-        } else if (step instanceof LeaseStep.Enter enter) {
-            return releaseEnded(enter.mustReach())
-                    || (peers.reaches(enter.mustReach()) && table.enter(own, enter.cluster()));
-        } else if (step instanceof LeaseStep.Wait wait) {
-            return waitFor(wait);
-        } else if (step instanceof LeaseStep.Expire expire) {
-            return expire(expire.row());
-        } else if (step instanceof LeaseStep.Join join) {
-            join(join.seeds());
-        } else if (step instanceof LeaseStep.Down down) {
-            peers.down(down.member());
-        } else if (step instanceof LeaseStep.Resign resign) {
-            resign(resign.reason());
-        }
-        return false;
-    }
-
-    private void join(List<LeaseRow> seeds) {
-        hasJoined = true;
-        peers.join(seeds);
+        return switch (step) {
+            case LeaseStep.Found _ -> table.found(own);
+            case LeaseStep.Enter enter ->
+                releaseEnded(enter.mustReach())
+                        || (peers.reaches(enter.mustReach()) && table.enter(own, enter.cluster()));
+            case LeaseStep.Wait wait -> waitFor(wait);
+            case LeaseStep.Expire expire -> expire(expire.row());
+            case LeaseStep.Join join -> {
+                peers.join(join.seeds());
+                yield false;
+            }
+            case LeaseStep.Down down -> {
+                peers.down(down.member());
+                yield false;
+            }
+            case LeaseStep.Resign resign -> {
+                resign(resign.reason());
+                yield false;
+            }
+        };
     }
 
     private boolean expire(LeaseRow row) throws SQLException {
         boolean isDeleted = table.expire(row);
-        if (isDeleted && isEnforced && row.isAdmitted()) {
+        if (isDeleted && row.isAdmitted()) {
             LOG.warn("the lease of {} has expired", row.id());
             peers.dismiss(row);
         }
@@ -232,11 +177,8 @@ public final class JournalLease implements AutoCloseable {
     }
 
     private boolean waitFor(LeaseStep.Wait wait) throws SQLException {
-        if (!hasJoined) {
-            oldLock.close();
-        }
         if (wait.areAlive()) {
-            report(wait.holders().stream().map(LeaseRow::id).collect(Collectors.joining(", ")), wait.holders());
+            report(wait.holders());
         }
         return releaseEnded(wait.holders());
     }
@@ -249,7 +191,8 @@ public final class JournalLease implements AutoCloseable {
         return isChanged;
     }
 
-    private void report(String names, List<LeaseRow> holders) {
+    private void report(List<LeaseRow> holders) {
+        String names = holders.stream().map(LeaseRow::id).collect(Collectors.joining(", "));
         if (AwakeClock.isOver(settings.patience(), startedNanos)) {
             peers.obstacle(holders)
                     .ifPresentOrElse(
@@ -271,7 +214,7 @@ public final class JournalLease implements AutoCloseable {
 
     /** Whether the holder may answer and write now. */
     public boolean isValid() {
-        return stopping.getCount() > 0 && (isAdvisory || SleeplessClock.nanoTime() - servesUntilNanos < 0);
+        return stopping.getCount() > 0 && SleeplessClock.nanoTime() - servesUntilNanos < 0;
     }
 
     /**
@@ -280,10 +223,7 @@ public final class JournalLease implements AutoCloseable {
      * @throws JournalUnavailableException if the lease was lost
      */
     public void requireUntilCommit(Connection transaction) throws SQLException {
-        if (lost.isDone()
-                || !(isAdvisory
-                        ? oldLock.tryFound()
-                        : table.lock(transaction, settings.self().id()))) {
+        if (lost.isDone() || !table.lock(transaction, settings.self().id())) {
             throw new JournalUnavailableException("the connection to the journal " + access
                     + " was lost while it was read, and others may have changed it since; try again");
         }

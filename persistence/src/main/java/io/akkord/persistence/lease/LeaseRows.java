@@ -1,7 +1,7 @@
 package io.akkord.persistence.lease;
 
 import io.akkord.core.membership.LeaseRow;
-import io.akkord.database.PostgresDriver;
+import io.akkord.persistence.postgres.AddedTables;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
 import java.sql.Connection;
@@ -65,15 +65,6 @@ public final class LeaseRows implements AutoCloseable {
         this.tables = new IndexTables(access.schema());
     }
 
-    int version() throws SQLException {
-        return tables.query(connection(), "SELECT max(version) FROM %s.journal_schema", row -> row.getInt(1))
-                .get(0);
-    }
-
-    boolean isPooled() throws SQLException {
-        return PostgresDriver.isPooled(connection());
-    }
-
     public void renew(LeaseRow row) throws SQLException {
         LeaseRow.Holder holder = row.holder();
         tables.update(
@@ -81,7 +72,7 @@ public final class LeaseRows implements AutoCloseable {
                 RENEW,
                 holder.id(),
                 holder.address(),
-                holder.process(),
+                AddedTables.LEASE_PREFIX + holder.process(),
                 holder.lease().toMillis(),
                 row.renewal(),
                 row.isMember(),
@@ -97,12 +88,19 @@ public final class LeaseRows implements AutoCloseable {
                         new LeaseRow.Holder(
                                 row.getString(1),
                                 row.getString(2),
-                                row.getString(3),
+                                process(row.getString(3)),
                                 Duration.ofMillis(row.getLong(4))),
                         row.getLong(5),
                         row.getString(6),
                         row.getBoolean(7),
                         List.of((String[]) row.getArray(8).getArray())));
+    }
+
+    /** The row of an older node, which is never admitted, has no prefix. */
+    private static String process(String stored) {
+        return stored.startsWith(AddedTables.LEASE_PREFIX)
+                ? stored.substring(AddedTables.LEASE_PREFIX.length())
+                : stored;
     }
 
     public boolean found(LeaseRow own) throws SQLException {
@@ -143,7 +141,7 @@ public final class LeaseRows implements AutoCloseable {
         }
     }
 
-    Connection connection() {
+    private Connection connection() {
         if (connection == null) {
             connection = access.connect(application, timeout);
         }

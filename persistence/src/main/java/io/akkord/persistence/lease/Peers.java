@@ -13,9 +13,6 @@ public interface Peers {
     /** Starts gossip through these members, or alone if there are none. */
     void join(List<LeaseRow> seeds);
 
-    /** Tries the configured addresses, because coordinators of an older release have no rows. It is called repeatedly. */
-    default void joinOlderRelease() {}
-
     /** Whether the application joins the cluster itself, so that the lease is taken only afterwards. */
     default boolean isJoinedByApplication() {
         return false;
@@ -26,7 +23,7 @@ public interface Peers {
         return holders.isEmpty();
     }
 
-    /** Explains why waiting for these live holders cannot help, if it cannot. Holders of the advisory lock are not listed. */
+    /** Explains why waiting for these live holders cannot help, if it cannot. */
     Optional<String> obstacle(List<LeaseRow> holders);
 
     default void afterRenewal() {}

@@ -30,7 +30,8 @@ public final class ProcessIdentity {
         return SCOPE.isEmpty() ? !process.isEmpty() : !process.startsWith(SCOPE);
     }
 
-    static boolean hasEnded(String process) {
+    /** Whether the process is known to have ended. */
+    public static boolean hasEnded(String process) {
         return !process.isEmpty()
                 && !isForeign(process)
                 && Procfs.isGone(Long.parseLong(process.substring(SCOPE.length())));

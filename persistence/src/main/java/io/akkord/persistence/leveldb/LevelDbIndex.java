@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -37,8 +36,6 @@ import org.iq80.leveldb.WriteOptions;
  * in which it was asked for, also in relation to the events of the same graph.
  */
 final class LevelDbIndex implements GraphIndex {
-
-    private static final int BUILT_AT_A_TIME = 256;
 
     /** Something to do in the journal's thread. */
     interface Work<T> {
@@ -228,51 +225,6 @@ final class LevelDbIndex implements GraphIndex {
     private static int forget(LevelDbJournal journal, List<Remnant> remnants) throws IOException {
         histories(journal).forget(remnants, journal.durably());
         return remnants.size();
-    }
-
-    /** A release without the index may have deleted graphs that still have a state, so those are derived too. */
-    @Override
-    public CompletionStage<Boolean> build() {
-        return run((journal, keys) -> {
-                    Set<String> all = new TreeSet<>();
-                    journal.numbers().ids().stream()
-                            .filter(GraphHistories::isGraph)
-                            .forEach(all::add);
-                    keys.states("", (key, state) -> {
-                        all.add(GraphHistories.idOfKey(key));
-                        return true;
-                    });
-                    return List.copyOf(all);
-                })
-                .thenCompose(this::build);
-    }
-
-    /** Events are written between two slices. The sync of the last slice makes all of them durable. */
-    private CompletionStage<Boolean> build(List<String> all) {
-        CompletionStage<Boolean> done = CompletableFuture.completedStage(true);
-        for (int from = 0; from < all.size(); from += BUILT_AT_A_TIME) {
-            List<String> slice = all.subList(from, Math.min(all.size(), from + BUILT_AT_A_TIME));
-            boolean isLast = from + slice.size() == all.size();
-            done = done.thenCompose(before -> run((journal, keys) -> derive(journal, slice, isLast)));
-        }
-        return done;
-    }
-
-    private static boolean derive(LevelDbJournal journal, List<String> ids, boolean isDurable) throws IOException {
-        StoredHistories histories = histories(journal);
-        long now = System.currentTimeMillis();
-        return write(journal, isDurable, batch -> {
-            for (String id : ids) {
-                String key = GraphHistories.keyOf(id);
-                journal.changed().note(key);
-                histories
-                        .state(id, now)
-                        .ifPresentOrElse(
-                                state -> IndexKeys.put(batch::put, key, state),
-                                () -> IndexKeys.deleteState(batch, key));
-            }
-            return true;
-        });
     }
 
     @Override

@@ -167,6 +167,10 @@ public final class LevelDbJournalReader implements JournalStore {
         return Set.copyOf(UnsyncedMarks.read(db).values());
     }
 
+    LevelDbVersion version() {
+        return new LevelDbVersion(copy.original());
+    }
+
     IndexKeys index() {
         return new IndexKeys(db);
     }

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 record LevelDbKey(int id, long sequenceNumber, int mapping) {
 
     static final int LENGTH = 20;
+    static final int READ_LENGTH = 16;
     private static final int ID_OF_IDS = 1;
     static final int FIRST_ID = 10;
 

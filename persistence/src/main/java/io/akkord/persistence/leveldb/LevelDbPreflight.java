@@ -1,5 +1,6 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.store.JournalUnavailableException;
 import java.io.IOException;
@@ -12,6 +13,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds out before an actor system starts whether its journal can be opened and written. Akka itself would answer most of
@@ -19,13 +22,15 @@ import org.iq80.leveldb.Options;
  *
  * <p>Checks in this order: the directory and the one of its marks can be made; enough space is free; files can
  * be written and synced; no process
- * has it open; its files belong together; LevelDB opens it. It then restores the
- * marks that a crash has left unsynced. Takes a fraction of a second.
+ * has it open; its version is supported; its files belong together; LevelDB opens it. It then restores the
+ * marks that a crash has left unsynced. That takes a fraction of a second, unless the journal has to be {@linkplain LevelDbMigration migrated}.
  */
 public final class LevelDbPreflight {
 
     /** Below this LevelDB risks to hit the end of the disk, which kills the JVM: it writes through mapped memory. */
     public static final long MIN_FREE_BYTES = 256L << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(LevelDbPreflight.class);
 
     private LevelDbPreflight() {}
 
@@ -72,8 +77,13 @@ public final class LevelDbPreflight {
     }
 
     private static void requireOpenable(Path directory, LevelDbEngine engine) {
+        LevelDbVersion version = new LevelDbVersion(directory);
+        boolean isCurrent = version.isCurrent();
         if (LevelDbFiles.requireSane(directory)) {
-            open(directory, engine);
+            open(directory, engine, isCurrent);
+        }
+        if (!isCurrent) {
+            version.makeCurrent();
         }
     }
 
@@ -135,11 +145,15 @@ public final class LevelDbPreflight {
     }
 
     /** Opens it as Akka does, and reads what Akka reads at once: the ids. Damage among the events is found per id. */
-    private static void open(Path directory, LevelDbEngine engine) {
+    private static void open(Path directory, LevelDbEngine engine, boolean isCurrent) {
         try (DB db = engine.open(directory, new Options().createIfMissing(false))) {
             Set<String> unsynced = Set.copyOf(UnsyncedMarks.read(db).values());
             recoverMarks(
                     db, directory, LevelDbScan.names(db, unsynced::contains).keySet());
+            if (!isCurrent) {
+                LOG.info("migrating the journal {} to version {}", directory, ClusterVersion.NEWEST);
+                LevelDbMigration.run(db, new LevelDbVersion(directory));
+            }
         } catch (JournalUnavailableException e) {
             throw e;
         } catch (IOException | RuntimeException e) {

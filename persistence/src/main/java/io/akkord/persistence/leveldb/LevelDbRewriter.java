@@ -119,6 +119,7 @@ public final class LevelDbRewriter {
     private static void copyIndex(
             LevelDbJournalReader reader, DB db, Predicate<String> isChanged, Map<String, Optional<StoredName>> names) {
         try (Batch batch = new Batch(db)) {
+            LevelDbMigration.fence(reader.index().db(), reader.version(), batch::put);
             UnsyncedMarks.read(reader.index().db()).forEach((n, id) -> IndexKeys.putUnsyncedMark(batch::put, n, id));
             reader.forEachName(name -> {
                 if (!names.containsKey(name.key())) {
@@ -155,18 +156,13 @@ public final class LevelDbRewriter {
             }
         }
 
-        /** Copies the names of pruned graphs, and says how many there are; they are durable when this returns. */
-        public long addNames(Consumer<Consumer<StoredName>> names) throws IOException {
-            long[] count = new long[1];
+        /** Copies the names of pruned graphs; they are durable when this returns. */
+        public void addNames(Consumer<Consumer<StoredName>> names) throws IOException {
             try (Batch batch = new Batch(db)) {
-                names.accept(name -> {
-                    IndexKeys.put(batch::put, name);
-                    count[0]++;
-                });
+                names.accept(name -> IndexKeys.put(batch::put, name));
             } catch (DBException e) {
                 throw new IOException(e.getMessage(), e);
             }
-            return count[0];
         }
 
         @Override

@@ -51,6 +51,7 @@ final class LevelDbScan {
         return found;
     }
 
+    /** The scan ends at a key that is too short, as that of {@link LevelDbMigration#fence} is. */
     static void from(DB db, LevelDbKey first, Step step) {
         from(db, first, false, step);
     }
@@ -61,7 +62,7 @@ final class LevelDbScan {
                 db,
                 first.toBytes(),
                 options().fillCache(fillsCache),
-                (key, value) -> step.take(LevelDbKey.of(key), value));
+                (key, value) -> key.length >= LevelDbKey.READ_LENGTH && step.take(LevelDbKey.of(key), value));
     }
 
     /** @param step takes a key and its value, and says whether to go on */

@@ -5,7 +5,6 @@ import io.akkord.execution.checkpoint.DurableFiles;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.JournalVersionException;
-import io.akkord.persistence.store.StoredVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -13,21 +12,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The version of a LevelDB journal, as a file among its marks. A journal without that file has the oldest version. */
-public record LevelDbVersion(Path journal) implements StoredVersion {
+/** The version of a LevelDB journal, as a file among its marks. Releases 0.1 and 0.2 wrote no such file. */
+public record LevelDbVersion(Path journal) {
 
     private Path file() {
         return HighWaterMark.directoryBeside(journal).resolve("version");
     }
 
-    /** Must be called before the journal is opened for the first time. */
-    @Override
-    public int read() {
-        if (Files.notExists(file())) {
-            if (!Files.notExists(journal.resolve("CURRENT"))) {
-                return ClusterVersion.OLDEST;
-            }
-            raise(ClusterVersion.NEWEST);
+    /**
+     * Whether the journal has the present version.
+     *
+     * @throws JournalUnavailableException if the version cannot be read, or is newer than this release
+     */
+    public boolean isCurrent() {
+        if (isMissing()) {
+            return false;
         }
         int version = stored();
         if (version > ClusterVersion.NEWEST) {
@@ -35,7 +34,16 @@ public record LevelDbVersion(Path journal) implements StoredVersion {
                     + ", but this program supports " + ClusterVersion.NEWEST
                     + "; use an Akkord release at least as new as the one that wrote it");
         }
-        return version;
+        return version == ClusterVersion.NEWEST;
+    }
+
+    /** @throws JournalUnavailableException if the version cannot be read, or is newer than this release */
+    public void requireSupported() {
+        var _ = isCurrent();
+    }
+
+    boolean isMissing() {
+        return Files.notExists(file());
     }
 
     private int stored() {
@@ -44,16 +52,16 @@ public record LevelDbVersion(Path journal) implements StoredVersion {
         } catch (CharacterCodingException | NumberFormatException e) {
             throw new JournalUnavailableException(
                     "the journal's version cannot be read from " + file() + ": " + e
-                            + "; delete that file, and run: akkord upgrade",
+                            + "; delete that file, and try again",
                     e);
         } catch (IOException e) {
             throw LevelDbFiles.unopenable(journal, e);
         }
     }
 
-    @Override
-    public void raise(int version) {
-        byte[] text = (version + "\n").getBytes(StandardCharsets.US_ASCII);
+    /** Stores the present version durably. The index of graphs must be complete and durable by then. */
+    public void makeCurrent() {
+        byte[] text = (ClusterVersion.NEWEST + "\n").getBytes(StandardCharsets.US_ASCII);
         try {
             Files.createDirectories(file().getParent());
             DurableFiles.write(file(), channel -> channel.write(ByteBuffer.wrap(text)));
@@ -63,10 +71,5 @@ public record LevelDbVersion(Path journal) implements StoredVersion {
                             + "; make the directory writable for this user",
                     e);
         }
-    }
-
-    @Override
-    public boolean isShared() {
-        return false;
     }
 }

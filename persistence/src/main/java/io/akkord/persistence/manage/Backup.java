@@ -5,11 +5,9 @@ import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.api.internal.os.OpenFiles;
 import io.akkord.core.catalogue.CatalogueEvent;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.execution.checkpoint.CheckpointException;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.DurableFiles;
@@ -234,17 +232,12 @@ public final class Backup {
      */
     private void copyNames(GraphJournal opened, LevelDbRewriter.NewJournal target, Path copy) throws IOException {
         try (GraphJournal histories = opened) {
-            boolean hasNames = target.addNames(names -> histories.forEachName(name -> {
-                        if (downloads.keeps(name)) {
-                            names.accept(name);
-                        }
-                    }))
-                    > 0;
-            // A backup that is taken before an upgrade is finished must still open with the older release.
-            int version = Math.max(histories.clusterVersion(), hasNames ? ClusterFeature.KEPT_NAMES.version() : 0);
-            if (version > ClusterVersion.OLDEST) {
-                new LevelDbVersion(copy).raise(version);
-            }
+            target.addNames(names -> histories.forEachName(name -> {
+                if (downloads.keeps(name)) {
+                    names.accept(name);
+                }
+            }));
+            new LevelDbVersion(copy).makeCurrent();
         }
     }
 

@@ -1,6 +1,5 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.GraphHistories;
@@ -23,7 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * the commits up to one time contain no message that was sent but never received.
  *
  * <p>The moment is the cluster's time when it lists the histories. A graph that has since deleted events or results cannot be copied up
- * to it, and the caller then tries a later one. Below cluster version 4, no history is cut, and the moment is that of the latest event
+ * to it, and the caller then tries a later one. If the cluster tells no credible time, no history is cut, and the moment is that of the latest event
  * that was read. One thread.
  */
 final class HistoryDownloads {
@@ -56,9 +55,7 @@ final class HistoryDownloads {
     }
 
     private static Optional<Long> clockOf(GraphJournal journal) {
-        return journal.listedMillis()
-                .filter(millis -> ClusterFeature.COMMIT_TIMES.isIn(journal.clusterVersion())
-                        && HistoryCopy.credible(millis) == millis);
+        return journal.listedMillis().filter(millis -> HistoryCopy.credible(millis) == millis);
     }
 
     /** Those that are likeliest to move on come first. */

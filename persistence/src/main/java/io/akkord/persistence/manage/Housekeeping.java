@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toSet;
 
 import io.akkord.api.GraphId;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.name.Stragglers;
 import io.akkord.core.space.RetentionPolicy;
@@ -15,16 +14,13 @@ import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.checkpoint.StoreRows;
 import io.akkord.persistence.index.IndexCodec;
-import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.outbox.OutboxTable;
 import io.akkord.persistence.postgres.PostgresAccess;
-import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.LocalSnapshots;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.StoredName;
-import io.akkord.persistence.store.StoredVersion;
 import io.akkord.persistence.verify.CheckpointLedger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,7 +45,6 @@ public final class Housekeeping {
 
     private final Supplier<GraphJournal> open;
     private final Supplier<HistoryEdit> edits;
-    private final StoredVersion version;
     private final Optional<Path> snapshots;
     private final StoreLocation checkpoints;
 
@@ -59,14 +54,12 @@ public final class Housekeeping {
     private Housekeeping(
             Supplier<GraphJournal> open,
             Supplier<HistoryEdit> edits,
-            StoredVersion version,
             Optional<Path> snapshots,
             StoreLocation checkpoints,
             Optional<PostgresAccess> database) {
         this.database = database;
         this.open = open;
         this.edits = edits;
-        this.version = version;
         this.snapshots = snapshots;
         this.checkpoints = checkpoints;
     }
@@ -76,7 +69,6 @@ public final class Housekeeping {
         this(
                 () -> JournalEdit.read(journal),
                 () -> JournalEdit.open(journal),
-                new LevelDbVersion(journal),
                 Optional.of(snapshots),
                 checkpoints,
                 Optional.empty());
@@ -87,7 +79,6 @@ public final class Housekeeping {
         this(
                 () -> GraphJournal.open(database),
                 () -> PostgresEdit.open(database),
-                new PostgresSchema(database),
                 Optional.empty(),
                 checkpoints,
                 Optional.of(database));
@@ -195,10 +186,9 @@ public final class Housekeeping {
         try (HistoryEdit edit = edits.get()) {
             GraphJournal histories = edit.histories();
             Plan plan = plan(histories, policy, nowMillis);
-            RetentionPolicy names = ClusterFeature.KEPT_NAMES.isIn(version.read()) ? policy : policy.withoutNames();
             plan.graphs()
                     .forEach(graph ->
-                            edit.name(new GraphId(graph), takeLeave(histories, new GraphId(graph), names, nowMillis)));
+                            edit.name(new GraphId(graph), takeLeave(histories, new GraphId(graph), policy, nowMillis)));
             change(edit, plan, nowMillis);
             deleteSnapshots(plan);
             StoreRows.of(checkpoints).ifPresent(rows -> new UnusedRows(rows, open, database).delete());

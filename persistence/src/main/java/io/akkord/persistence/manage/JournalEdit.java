@@ -9,6 +9,7 @@ import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.leveldb.LevelDbJournalReader;
 import io.akkord.persistence.leveldb.LevelDbLock;
 import io.akkord.persistence.leveldb.LevelDbRewriter;
+import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalUnavailableException;
@@ -28,7 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Changes of a LevelDB journal: it is written anew beside the old one, and the two are exchanged. */
+/** Changes of a LevelDB journal: it is written anew beside the old one, and the two are exchanged. That also migrates it. */
 public final class JournalEdit implements HistoryEdit {
 
     private static final String UNFINISHED = "akkord-unfinished";
@@ -56,6 +57,7 @@ public final class JournalEdit implements HistoryEdit {
      */
     public static JournalEdit open(Path journal) {
         Path directory = journal.toAbsolutePath().normalize();
+        new LevelDbVersion(directory).requireSupported();
         finish(directory);
         LevelDbLock held = LevelDbLock.hold(directory);
         try {
@@ -121,6 +123,7 @@ public final class JournalEdit implements HistoryEdit {
             new HighWaterMarkChanges(dropped, ends).writeTo(fresh);
             Files.delete(fresh.resolve(UNFINISHED));
             exchange(fresh, old);
+            new LevelDbVersion(journal).makeCurrent();
         } catch (IOException e) {
             throw new UncheckedIOException("the journal " + journal + " cannot be replaced with " + fresh, e);
         }

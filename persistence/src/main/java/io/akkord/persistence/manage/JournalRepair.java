@@ -7,6 +7,7 @@ import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.leveldb.LevelDbJournalReader;
 import io.akkord.persistence.leveldb.LevelDbLock;
 import io.akkord.persistence.leveldb.LevelDbRewriter;
+import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.LocalSnapshots;
 import io.akkord.persistence.schema.EventSchema;
@@ -55,6 +56,8 @@ public final class JournalRepair {
      *     last} is missing or damaged
      */
     public <E> Path keep(String persistenceId, EventSchema<E> schema, long last) {
+        LevelDbVersion version = new LevelDbVersion(journal);
+        version.requireSupported();
         JournalEdit.finish(journal);
         Path fresh = unused("-repairing-");
         try (LevelDbLock held = LevelDbLock.hold(journal);
@@ -64,7 +67,9 @@ public final class JournalRepair {
             Map<String, Series<JournalEntry>> anew = last == 0 ? withoutEntry(reader, persistenceId, ends) : Map.of();
             OwnerOnly.directoryLike(fresh, journal);
             LevelDbRewriter.rewrite(reader, fresh, kept(reader, persistenceId, last), anew);
-            return exchange(held, fresh, ends);
+            Path old = exchange(held, fresh, ends);
+            version.makeCurrent();
+            return old;
         } catch (IOException e) {
             throw new UncheckedIOException("the journal " + journal + " cannot be replaced", e);
         }

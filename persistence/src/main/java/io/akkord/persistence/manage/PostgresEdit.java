@@ -3,6 +3,7 @@ package io.akkord.persistence.manage;
 import io.akkord.api.GraphId;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.lease.JournalLease;
+import io.akkord.persistence.migration.PostgresMigration;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresProblems;
@@ -75,7 +76,8 @@ public final class PostgresEdit implements HistoryEdit {
      * @throws JournalUnavailableException if it cannot be used
      */
     public static PostgresEdit open(PostgresAccess access) {
-        new PostgresSchema(access).check(NAME);
+        PostgresMigration.run(access);
+        new PostgresSchema(access).checkForWriting(NAME);
         JournalLease right = JournalLease.acquire(
                 access,
                 NAME,
@@ -158,10 +160,6 @@ public final class PostgresEdit implements HistoryEdit {
 
     private void changeIndex(Connection connection) throws SQLException {
         IndexTables index = new IndexTables(access.schema());
-        // A record that is to be kept must fail without the tables.
-        if (!index.exist(connection) && names.values().stream().allMatch(Optional::isEmpty)) {
-            return;
-        }
         for (Map.Entry<String, Optional<StoredName>> each : names.entrySet()) {
             index.setName(connection, each.getKey(), each.getValue());
         }

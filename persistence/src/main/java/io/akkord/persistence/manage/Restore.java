@@ -6,11 +6,9 @@ import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.outbox.OutboxBackup;
 import io.akkord.persistence.postgres.PostgresAccess;
-import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalUnavailableException;
-import io.akkord.persistence.store.StoredVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,35 +25,23 @@ public final class Restore {
 
     private final String place;
     private final Supplier<HistoryEdit> edits;
-    private final StoredVersion version;
     private final StoreLocation checkpoints;
     private final @Nullable PostgresAccess database;
 
     private Restore(
-            String place,
-            Supplier<HistoryEdit> edits,
-            StoredVersion version,
-            StoreLocation checkpoints,
-            @Nullable PostgresAccess database) {
+            String place, Supplier<HistoryEdit> edits, StoreLocation checkpoints, @Nullable PostgresAccess database) {
         this.database = database;
         this.place = place;
         this.edits = edits;
-        this.version = version;
         this.checkpoints = checkpoints;
     }
 
     public static Restore into(Path journal, StoreLocation checkpoints) {
-        return new Restore(
-                journal.toString(), () -> JournalEdit.open(journal), new LevelDbVersion(journal), checkpoints, null);
+        return new Restore(journal.toString(), () -> JournalEdit.open(journal), checkpoints, null);
     }
 
     public static Restore into(PostgresAccess database, StoreLocation checkpoints) {
-        return new Restore(
-                database.toString(),
-                () -> PostgresEdit.open(database),
-                new PostgresSchema(database),
-                checkpoints,
-                database);
+        return new Restore(database.toString(), () -> PostgresEdit.open(database), checkpoints, database);
     }
 
     /**
@@ -64,6 +50,7 @@ public final class Restore {
      * @throws JournalUnavailableException if the target is in use or not empty, or if a history of the backup is damaged
      */
     public long from(Path journal, StoreLocation store) throws IOException {
+        new LevelDbVersion(journal).requireSupported();
         try (GraphJournal backup = GraphJournal.open(journal);
                 HistoryEdit edit = edits.get()) {
             if (!edit.histories().persistenceIds().isEmpty()) {
@@ -91,10 +78,6 @@ public final class Restore {
             }
             files.all().forEach(file -> file.storeIn(checkpoints));
             backup.forEachName(name -> edit.name(GraphId.ofKey(name.key()), Optional.of(name)));
-            int needed = new LevelDbVersion(journal).read();
-            if (needed > version.read()) {
-                version.raise(needed);
-            }
             outbox.restore(Optional.ofNullable(database));
             edit.apply();
             return backup.persistenceIds().stream()

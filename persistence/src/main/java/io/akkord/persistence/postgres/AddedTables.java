@@ -1,5 +1,6 @@
 package io.akkord.persistence.postgres;
 
+import io.akkord.core.graph.ClusterVersion;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -7,12 +8,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The tables that version 4 adds to a schema. Older releases ignore them, so they can be created before an upgrade. */
+/** The tables of a schema beside those of Akka Persistence: the index of graphs, leases, results, the timeline and the outbox. */
 public record AddedTables(String schema) {
+
+    /** Begins the column {@code process} in the lease rows of this version. */
+    public static final String LEASE_PREFIX = ClusterVersion.NEWEST + ":";
+
+    /** The name of the constraint that admits only those rows. An older node shows it in its log. */
+    public static final String FENCE_NAME = "needs_akkord_0_5_or_later";
+
+    public static final String FENCE =
+            FENCE_NAME + " CHECK (cluster IS NULL OR starts_with(process, '" + LEASE_PREFIX + "'))";
 
     private static final String SCRIPT = Stream.of("leases.sql", "results.sql", "timelines.sql", "outbox.sql")
             .map(PostgresSchema::script)
-            .collect(Collectors.joining("\n"));
+            .collect(Collectors.joining("\n", new IndexTables("${schema}").sql() + "\n\n", ""))
+            .replace("${fence}", FENCE);
 
     private static final List<String> NAMES = Pattern.compile(
                     "CREATE (?:UNLOGGED )?TABLE IF NOT EXISTS \\$\\{schema}\\.(\\w+)")
@@ -28,7 +39,7 @@ public record AddedTables(String schema) {
               AND has_table_privilege(tab.oid, 'UPDATE') AND has_table_privilege(tab.oid, 'DELETE')""";
 
     /** Returns idempotent statements that create the tables. */
-    String sql() {
+    public String sql() {
         return SCRIPT.replace("${schema}", schema).strip();
     }
 

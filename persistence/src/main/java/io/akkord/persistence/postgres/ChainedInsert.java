@@ -32,7 +32,6 @@ final class ChainedInsert {
 
     private final IndexTables tables;
     private final Map<InsertShape, String> statements = new ConcurrentHashMap<>();
-    private volatile boolean hasIndex;
 
     ChainedInsert(IndexTables tables) {
         this.tables = tables;
@@ -47,9 +46,10 @@ final class ChainedInsert {
     Set<String> together(Connection connection, List<ChainedWrite> writes, OptionalLong timeline) throws SQLException {
         Rows rows = new Rows(timeline);
         writes.forEach(write -> rows.add(write, write.writer()));
-        return rows.begins || rows.changesState
-                ? appendWithIndex(connection, rows)
-                : execute(connection, rows, InsertShape.Index.UNCHANGED);
+        return execute(
+                connection,
+                rows,
+                rows.begins || rows.changesState ? InsertShape.Index.WRITTEN : InsertShape.Index.UNCHANGED);
     }
 
     /** Appends one write, whoever wrote the record that it follows, and returns whether it was accepted. */
@@ -60,7 +60,7 @@ final class ChainedInsert {
         }
         Rows rows = new Rows(timeline);
         rows.add(write, follows.get());
-        return !appendWithIndex(connection, rows).isEmpty();
+        return !execute(connection, rows, InsertShape.Index.WRITTEN).isEmpty();
     }
 
     private Optional<String> writerBefore(Connection connection, ChainedWrite write) throws SQLException {
@@ -74,17 +74,6 @@ final class ChainedInsert {
     /** What tools have emptied is no record any more. */
     private static boolean isRecord(byte[] payload, ChainedWrite after) {
         return payload.length > 0 && new JournalRecord(payload).place().equals(after.before());
-    }
-
-    private Set<String> appendWithIndex(Connection connection, Rows rows) throws SQLException {
-        if (!hasIndex) {
-            Set<String> appended = execute(connection, rows, InsertShape.Index.ABSENT);
-            if (!appended.isEmpty() || !tables.areUsable(connection)) {
-                return appended;
-            }
-            hasIndex = true;
-        }
-        return execute(connection, rows, InsertShape.Index.WRITTEN);
     }
 
     private Set<String> execute(Connection connection, Rows rows, InsertShape.Index index) throws SQLException {

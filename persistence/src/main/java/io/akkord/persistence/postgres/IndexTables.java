@@ -37,16 +37,6 @@ public record IndexTables(String schema) {
               entry BYTEA NOT NULL
             );""";
 
-    /**
-     * A condition: the tables exist, and this user may write them. It reads the system catalogue with the snapshot of its
-     * statement.
-     */
-    static final String ARE_USABLE = """
-            (SELECT count(*) = 3 FROM pg_class AS tab JOIN pg_namespace AS place ON place.oid = tab.relnamespace
-              WHERE place.nspname = '%1$s' AND tab.relname IN ('graph_state', 'graph_name', 'graph_index')
-                AND has_table_privilege(tab.oid, 'SELECT') AND has_table_privilege(tab.oid, 'INSERT')
-                AND has_table_privilege(tab.oid, 'UPDATE'))""";
-
     private static final String NAMES = "SELECT graph, ended_millis, record FROM %s.graph_name ";
 
     /** Reads one row of an answer. */
@@ -59,14 +49,9 @@ public record IndexTables(String schema) {
         return CREATE.formatted(schema);
     }
 
-    /** A schema that an older release made lacks them until the cluster's version is raised. */
+    /** For readers, because a schema of an older release may lack them until it is migrated. */
     public boolean exist(Connection connection) throws SQLException {
         return query(connection, "SELECT to_regclass('%s.graph_state') IS NOT NULL", row -> row.getBoolean(1))
-                .get(0);
-    }
-
-    boolean areUsable(Connection connection) throws SQLException {
-        return query(connection, "SELECT " + ARE_USABLE, row -> row.getBoolean(1))
                 .get(0);
     }
 

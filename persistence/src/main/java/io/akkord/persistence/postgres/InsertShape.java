@@ -25,9 +25,7 @@ record InsertShape(boolean isBatch, boolean begins, boolean continues, Index ind
     enum Index {
         UNCHANGED,
         /** It writes the states too, and locks the record that a write follows against pruning. */
-        WRITTEN,
-        /** It appends nothing once the schema has an index, so no state is ever missed. */
-        ABSENT
+        WRITTEN
     }
 
     /** The types of the columns of {@code new}. The last two give the range of the write's payloads. */
@@ -64,14 +62,13 @@ record InsertShape(boolean isBatch, boolean begins, boolean continues, Index ind
         String writes = COLUMNS.stream()
                 .map(type -> isBatch ? "(SELECT ?::" + type + "[])" : "?::" + type)
                 .collect(Collectors.joining(", ", isBatch ? "unnest(" : "(SELECT ", ")"));
-        String hasNoIndex = index == Index.ABSENT ? " AND NOT " + IndexTables.ARE_USABLE.formatted(schema) : "";
         String isInTimeline = timeline.isPresent()
                 ? " AND " + new TimelineTable(schema).expression() + " = " + timeline.getAsLong()
                 : "";
         return APPEND.formatted(
                 schema,
                 writes,
-                condition(schema) + hasNoIndex + isInTimeline,
+                condition(schema) + isInTimeline,
                 JournalRecordSerializer.IDENTIFIER,
                 JournalRecordSerializer.EVENT,
                 index == Index.WRITTEN ? STATES.formatted(schema) : "");

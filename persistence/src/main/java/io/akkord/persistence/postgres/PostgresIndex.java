@@ -19,11 +19,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The index of graphs in a database, by the connections of the journal. Each change is one statement. */
@@ -67,7 +65,6 @@ public final class PostgresIndex implements GraphIndex {
     private final PostgresDatabase database;
     private final IndexTables tables;
     private volatile HistoryEnds ends;
-    private volatile boolean hasTables;
 
     /** Of the journal that this actor system writes. */
     public PostgresIndex(ActorSystem<?> system) {
@@ -82,35 +79,22 @@ public final class PostgresIndex implements GraphIndex {
         String history = GraphHistories.idOf(graph);
         Work<Boolean> query = connection ->
                 database.withTimeline(connection, IS_UNUSED, row -> row.getBoolean(1), history, graph.key());
-        return database.settled(history).thenCompose(settled -> run(query, () -> false));
+        return database.settled(history).thenCompose(settled -> run(query));
     }
 
     @Override
     public CompletionStage<Optional<StoredName>> name(GraphId graph) {
-        return run(connection -> tables.name(connection, graph.key()), Optional::empty);
+        return run(connection -> tables.name(connection, graph.key()));
     }
 
     @Override
     public CompletionStage<Void> freeName(GraphId graph, long endedUntilMillis) {
-        return runIfIndexed(connection -> tables.update(connection, FREE_NAME, graph.key(), endedUntilMillis) > 0);
-    }
-
-    @Override
-    public CompletionStage<Boolean> build() {
-        return run(
-                connection -> {
-                    boolean isUsable = tables.areUsable(connection);
-                    if (isUsable) {
-                        new StateTable(tables).buildBesideWriters(connection);
-                    }
-                    return isUsable;
-                },
-                () -> false);
+        return change(connection -> tables.update(connection, FREE_NAME, graph.key(), endedUntilMillis) > 0);
     }
 
     @Override
     public CompletionStage<List<Map.Entry<String, IndexedState>>> states(String behind, int most) {
-        return run(connection -> new StateTable(tables).page(connection, behind, most), this::refuse);
+        return run(connection -> new StateTable(tables).page(connection, behind, most));
     }
 
     @Override
@@ -118,7 +102,7 @@ public final class PostgresIndex implements GraphIndex {
         if (fromStart) {
             forgetChanges();
         }
-        return run(ends::changes, this::refuse);
+        return run(ends::changes);
     }
 
     @Override
@@ -126,54 +110,44 @@ public final class PostgresIndex implements GraphIndex {
         ends = new HistoryEnds(tables);
     }
 
-    @SuppressWarnings("TypeParameterUnusedInFormals") // it never returns
-    private <T> T refuse() {
-        throw new IndexUnusableException(
-                "the schema " + tables.schema() + " has no tables for the index of graphs; its owner can add them with:"
-                        + " akkord journal create-schema",
-                null);
-    }
-
     @Override
     public CompletionStage<Void> used(GraphId graph, long millis) {
-        return runIfIndexed(connection -> tables.update(connection, USED, millis, graph.key(), millis) > 0);
+        return change(connection -> tables.update(connection, USED, millis, graph.key(), millis) > 0);
     }
 
     @Override
     public CompletionStage<HistoryPage> events(GraphId graph, long from, int most, int mostBytes) {
         String history = GraphHistories.idOf(graph);
-        return run(
-                connection -> {
-                    long[] last = new long[1];
-                    IndexTables.Row<JournalEntry> reader = row -> {
-                        last[0] = row.getLong(6);
-                        return PostgresJournalReader.entry(row);
-                    };
-                    List<JournalEntry> events =
-                            tables.query(connection, EVENTS, reader, history, history, from, mostBytes, most);
-                    return new HistoryPage(events, last[0]);
-                },
-                this::refuse);
+        return run(connection -> {
+            long[] last = new long[1];
+            IndexTables.Row<JournalEntry> reader = row -> {
+                last[0] = row.getLong(6);
+                return PostgresJournalReader.entry(row);
+            };
+            List<JournalEntry> events =
+                    tables.query(connection, EVENTS, reader, history, history, from, mostBytes, most);
+            return new HistoryPage(events, last[0]);
+        });
     }
 
     @Override
     public CompletionStage<Set<GraphId>> giveUp(List<Tombstone> graphs) {
-        return run(connection -> new Tombstones(tables).giveUp(connection, graphs), this::refuse);
+        return run(connection -> new Tombstones(tables).giveUp(connection, graphs));
     }
 
     @Override
     public CompletionStage<Void> deleteEvents(List<Tombstone> graphs) {
-        return runIfIndexed(connection -> new Tombstones(tables).deleteEvents(connection, graphs) > 0);
+        return change(connection -> new Tombstones(tables).deleteEvents(connection, graphs) > 0);
     }
 
     @Override
     public CompletionStage<Void> forget(List<Tombstone> graphs) {
-        return runIfIndexed(connection -> new Tombstones(tables).forget(connection, graphs));
+        return change(connection -> new Tombstones(tables).forget(connection, graphs));
     }
 
     @Override
     public CompletionStage<Integer> expireNames(long beforeMillis, int most) {
-        return run(connection -> tables.update(connection, EXPIRE, beforeMillis, beforeMillis, most), () -> 0);
+        return run(connection -> tables.update(connection, EXPIRE, beforeMillis, beforeMillis, most));
     }
 
     @Override
@@ -183,7 +157,7 @@ public final class PostgresIndex implements GraphIndex {
 
     /** Each page is a request of its own, so that a long search holds no connection. */
     private CompletionStage<Void> expireTombstones(long beforeMillis, long behind) {
-        return run(connection -> new Tombstones(tables).expire(connection, beforeMillis, behind), OptionalLong::empty)
+        return run(connection -> new Tombstones(tables).expire(connection, beforeMillis, behind))
                 .thenCompose(next -> next.isPresent()
                         ? expireTombstones(beforeMillis, next.getAsLong())
                         : CompletableFuture.allOf());
@@ -191,16 +165,12 @@ public final class PostgresIndex implements GraphIndex {
 
     @Override
     public CompletionStage<List<StoredName>> names(String behind, int most) {
-        return run(connection -> tables.names(connection, behind, most), List::of);
+        return run(connection -> tables.names(connection, behind, most));
     }
 
     @Override
     public CompletionStage<Void> rest(GraphId graph, long lastEvent, byte[] entry) {
-        CompletionStage<Boolean> isIndexed =
-                hasTables ? CompletableFuture.completedFuture(true) : run(connection -> true, () -> false);
-        return isIndexed.thenCompose(indexed -> indexed
-                ? explained(database.entries().store(GraphHistories.idOf(graph), lastEvent, entry))
-                : CompletableFuture.allOf());
+        return explained(database.entries().store(GraphHistories.idOf(graph), lastEvent, entry));
     }
 
     @Override
@@ -209,17 +179,15 @@ public final class PostgresIndex implements GraphIndex {
         String[] histories = graphs.stream().map(GraphHistories::idOf).toArray(String[]::new);
         IndexTables.Row<Map.Entry<GraphId, byte[]>> reader =
                 row -> Map.entry(GraphId.ofKey(row.getString(1)), row.getBytes(2));
-        return run(
-                connection -> tables.query(connection, RESTING, reader, keys, histories).stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
-                Map::of);
+        return run(connection -> tables.query(connection, RESTING, reader, keys, histories).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
     @Override
     public CompletionStage<Void> erased(GraphId graph, long lastEvent, boolean wholly) {
         String history = GraphHistories.idOf(graph);
         Object[] values = {lastEvent, history, graph.key(), graph.key()};
-        return runIfIndexed(connection -> {
+        return change(connection -> {
             if (!tables.query(connection, ERASE, row -> row.getBoolean(1), values)
                     .get(0)) {
                 throw new HistoryChangedException(history, lastEvent);
@@ -228,19 +196,12 @@ public final class PostgresIndex implements GraphIndex {
         });
     }
 
-    private CompletionStage<Void> runIfIndexed(Work<Boolean> change) {
-        return run(change, () -> false).thenRun(() -> {});
+    private CompletionStage<Void> change(Work<Boolean> change) {
+        return run(change).thenRun(() -> {});
     }
 
-    /** @param withoutTables the answer of a schema that has no index yet */
-    private <T> CompletionStage<T> run(Work<T> work, Supplier<T> withoutTables) {
-        return explained(database.pool().submit(connection -> {
-            if (!hasTables && !tables.exist(connection)) {
-                return withoutTables.get();
-            }
-            hasTables = true;
-            return work.with(connection);
-        }));
+    private <T> CompletionStage<T> run(Work<T> work) {
+        return explained(database.pool().submit(work));
     }
 
     private <T> CompletionStage<T> explained(CompletionStage<T> stage) {

@@ -21,7 +21,7 @@ public final class PostgresProblems {
 
     private static final String DUPLICATE = "23505";
 
-    static final String NO_RIGHT = "42501";
+    public static final String NO_RIGHT = "42501";
 
     private PostgresProblems() {}
 

@@ -1,11 +1,9 @@
 package io.akkord.persistence.postgres;
 
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.database.Publications;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.JournalVersionException;
-import io.akkord.persistence.store.StoredVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -20,10 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The tables of the journal: made once by a command, and checked before every start. */
-public final class PostgresSchema implements StoredVersion {
-
-    /** The version that new tables have. It is the {@link ClusterVersion}, but the oldest one is stored as 1. */
-    static final int VERSION = ClusterVersion.NEWEST;
+public final class PostgresSchema {
 
     /** The oldest server that the tables and questions are meant for: version 12. */
     private static final int OLDEST_SERVER = 120_000;
@@ -48,7 +43,7 @@ public final class PostgresSchema implements StoredVersion {
             DELETE FROM %1$s.graph_index WHERE graph = '%2$s'""";
 
     /** Of two that make the same table at once, one would fail in spite of IF NOT EXISTS. */
-    private static final String ONE_AT_A_TIME =
+    public static final String ONE_AT_A_TIME =
             "SELECT pg_advisory_xact_lock(hashtextextended('akkord: create-schema', 0))";
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresSchema.class);
@@ -62,10 +57,9 @@ public final class PostgresSchema implements StoredVersion {
     /** The statements that make the tables; running them again changes nothing. */
     public String sql() {
         return script("journal.sql")
-                .replace("${index}", new IndexTables(access.schema()).sql())
                 .replace("${added}", new AddedTables(access.schema()).sql())
                 .replace("${schema}", access.schema())
-                .replace("${version}", Integer.toString(VERSION));
+                .replace("${version}", Integer.toString(ClusterVersion.NEWEST));
     }
 
     static String script(String name) {
@@ -93,7 +87,7 @@ public final class PostgresSchema implements StoredVersion {
             Publications.createUnlessSubscribed(
                     connection, sql(), "with the statements that \"akkord journal create-schema --show-sql\" shows");
             connection.commit();
-            requireVersion(statement);
+            requireVersion(connection);
         } catch (SQLException e) {
             throw PostgresProblems.explain(access, e);
         }
@@ -101,13 +95,18 @@ public final class PostgresSchema implements StoredVersion {
 
     /** Creates the tables unless the schema has a journal, which needs no right to create anything. */
     public void createIfMissing() {
+        if (!exists()) {
+            LOG.info("creating the journal {}", access);
+            create();
+        }
+    }
+
+    /** Whether the schema has a journal of any version. */
+    public boolean exists() {
         try (Connection connection = access.connect("akkord create-schema")) {
-            if (new IndexTables(access.schema())
-                    .query(connection, "SELECT to_regclass('%s.journal_schema') IS NULL", row -> row.getBoolean(1))
-                    .get(0)) {
-                LOG.info("creating the journal {}", access);
-                create();
-            }
+            return new IndexTables(access.schema())
+                    .query(connection, "SELECT to_regclass('%s.journal_schema') IS NOT NULL", row -> row.getBoolean(1))
+                    .getFirst();
         } catch (SQLException e) {
             throw PostgresProblems.explain(access, e);
         }
@@ -121,10 +120,9 @@ public final class PostgresSchema implements StoredVersion {
      * @throws JournalUnavailableException with the first finding
      */
     public void check(String application) {
-        try (Connection connection = access.connect(application);
-                Statement statement = connection.createStatement()) {
+        try (Connection connection = access.connect(application)) {
             requireServer(connection);
-            requireVersion(statement);
+            requireVersion(connection);
             requireRights(connection);
         } catch (SQLException e) {
             throw PostgresProblems.explain(access, e);
@@ -139,98 +137,52 @@ public final class PostgresSchema implements StoredVersion {
         }
     }
 
-    @Override
-    public int read() {
-        try (Connection connection = access.connect("akkord version");
-                Statement statement = connection.createStatement()) {
-            return Math.max(ClusterVersion.OLDEST, requireVersion(statement));
-        } catch (SQLException e) {
-            throw PostgresProblems.explain(access, e);
-        }
-    }
-
-    /** From then on older builds refuse to start on this journal. */
-    @Override
-    public void raise(int version) {
-        try (Connection connection = access.connect("akkord upgrade");
-                Statement statement = connection.createStatement()) {
-            addIndex(connection);
-            addTables(connection, version);
-            statement.execute(
-                    "INSERT INTO " + table("journal_schema") + " VALUES (" + version + ") ON CONFLICT DO NOTHING");
-        } catch (SQLException e) {
-            throw PostgresProblems.explain(access, e);
-        }
-    }
-
     /**
-     * Adds the tables that the schema of an older release lacks, if the user may create them.
+     * Returns the stored version.
      *
-     * @throws JournalUnavailableException if the cluster's version needs a table that this user cannot use
+     * @throws JournalUnavailableException if it cannot be read, or is newer than this release
      */
-    public void addTables() {
-        try (Connection connection = access.connect("akkord upgrade");
-                Statement statement = connection.createStatement()) {
-            addTables(connection, requireVersion(statement));
+    public int version() {
+        try (Connection connection = access.connect("akkord version")) {
+            requireServer(connection);
+            return requireVersion(connection);
         } catch (SQLException e) {
             throw PostgresProblems.explain(access, e);
         }
     }
 
-    private void addTables(Connection connection, int version) throws SQLException {
-        AddedTables tables = new AddedTables(access.schema());
-        if (tables.unusable(connection).isEmpty()) {
-            return;
-        }
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(ONE_AT_A_TIME + "; " + tables.sql());
+    /** As {@link #check}, and also requires the tables that only those who write the journal need. */
+    public void checkForWriting(String application) {
+        check(application);
+        try (Connection connection = access.connect(application)) {
+            requireTables(connection);
         } catch (SQLException e) {
-            if (!PostgresProblems.NO_RIGHT.equals(e.getSQLState())) {
-                throw e;
-            }
+            throw PostgresProblems.explain(access, e);
         }
-        List<String> unusable = tables.unusable(connection);
-        if (!unusable.isEmpty() && ClusterFeature.COORDINATOR_LEASES.isIn(version)) {
-            throw new JournalVersionException("in the journal " + access.place() + ", version " + version
+    }
+
+    /** @throws JournalVersionException with the remedy, if a table is missing or this user may not write it */
+    public void requireTables(Connection connection) throws SQLException {
+        List<String> unusable = new AddedTables(access.schema()).unusable(connection);
+        if (!unusable.isEmpty()) {
+            throw new JournalVersionException("in the journal " + access.place() + ", version " + ClusterVersion.NEWEST
                     + " needs the tables " + unusable + ", which the user " + access.user()
                     + " may not create or write. The schema's owner can add them with \"akkord journal create-schema\", and then run: "
                     + PostgresProblems.grants(access));
         }
     }
 
-    /** A user who may not make tables can go on: named graphs keep their histories until the owner has made them. */
-    private void addIndex(Connection connection) throws SQLException {
-        IndexTables index = new IndexTables(access.schema());
-        try (Statement statement = connection.createStatement()) {
-            if (!index.exist(connection)) {
-                statement.execute(ONE_AT_A_TIME + "; " + index.sql());
-            }
-        } catch (SQLException e) {
-            if (!PostgresProblems.NO_RIGHT.equals(e.getSQLState())) {
-                throw e;
-            }
-            LOG.warn(
-                    "the user {} may not add the index of graphs to schema {}, so named graphs are not pruned; its owner"
-                            + " can add it with \"akkord journal create-schema\", and must grant privileges"
-                            + " on its tables",
-                    access.user(),
-                    access.schema());
-        }
-    }
-
-    @Override
-    public boolean isShared() {
-        return true;
-    }
-
-    private int requireVersion(Statement statement) throws SQLException {
+    /** As {@link #version}, in the transaction of this connection. */
+    public int requireVersion(Connection connection) throws SQLException {
         int version;
-        try (ResultSet rows = statement.executeQuery("SELECT max(version) FROM " + table("journal_schema"))) {
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT max(version) FROM " + table("journal_schema"))) {
             version = rows.next() ? rows.getInt(1) : 0;
         }
-        if (version > VERSION) {
+        if (version > ClusterVersion.NEWEST) {
             throw new JournalVersionException("the journal " + access.place()
-                    + " cannot be used: its tables have version " + version + ", but this program supports " + VERSION
+                    + " cannot be used: its tables have version " + version + ", but this program supports "
+                    + ClusterVersion.NEWEST
                     + "; use an Akkord release at least as new as the one that created them");
         }
         if (version < 1) {

@@ -7,11 +7,11 @@ import io.akkord.persistence.store.IndexedState;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /** Reads the states of graphs in a schema, and derives them from the histories. */
 public record StateTable(IndexTables tables) {
@@ -24,8 +24,7 @@ public record StateTable(IndexTables tables) {
     private static final String PAGE =
             "SELECT graph, state, ended_millis FROM %s.graph_state WHERE graph > ? ORDER BY graph LIMIT ?";
 
-    private static final String IDS =
-            "SELECT DISTINCT persistence_id FROM %s.event_journal WHERE persistence_id > ? ORDER BY 1 LIMIT ?";
+    private static final String IDS = "SELECT DISTINCT persistence_id FROM %s.event_journal ORDER BY 1";
 
     /** The last record of each history that shows its state, and whether it is the first one that is stored. */
     private static final String LAST_SHOWN = """
@@ -42,24 +41,6 @@ public record StateTable(IndexTables tables) {
     private static final String INSERT =
             "INSERT INTO %s.graph_state SELECT * FROM unnest(?::varchar[], ?::varchar[], ?::bigint[])";
 
-    private static final String DELETE_ORPHANS = """
-            DELETE FROM %1$s.graph_state WHERE NOT EXISTS
-              (SELECT FROM %1$s.event_journal WHERE persistence_id = (? || graph) COLLATE "default")""";
-
-    /** Neither a writer that waits for a lock nor a process that stands still with it may hold up others for long. */
-    private static final String BRIEFLY =
-            "SET LOCAL lock_timeout = '3s'; SET LOCAL idle_in_transaction_session_timeout = '5s'; ";
-
-    /** A step that must not overlap with a change of a state. */
-    private interface Step {
-        void run() throws SQLException;
-    }
-
-    /** How such a step is run. */
-    private interface Exclusion {
-        void around(Step step) throws SQLException;
-    }
-
     List<Map.Entry<String, IndexedState>> page(Connection connection, String behind, int most) throws SQLException {
         return tables.query(
                 connection,
@@ -69,46 +50,15 @@ public record StateTable(IndexTables tables) {
                 most);
     }
 
-    /**
-     * Derives all states while coordinators write. The first lock waits for every statement that has not seen the tables
-     * yet, and so writes no state; each later statement writes its state or is refused. Each page is then derived in a
-     * short transaction during which no state changes.
-     */
-    void buildBesideWriters(Connection connection) throws SQLException {
-        locking(connection, "LOCK TABLE %s.event_journal IN SHARE MODE", () -> {});
-        build(connection, step -> locking(connection, "LOCK TABLE %s.graph_state IN EXCLUSIVE MODE", step));
-    }
-
     /** Derives all states in the caller's transaction, while nobody else writes the journal. */
     public void build(Connection connection) throws SQLException {
-        build(connection, Step::run);
-    }
-
-    private void build(Connection connection, Exclusion exclusion) throws SQLException {
-        List<String> page = ids(connection, "");
-        while (!page.isEmpty()) {
-            List<String> ids = page;
-            exclusion.around(() -> derive(connection, ids));
-            page = ids(connection, ids.get(ids.size() - 1));
-        }
-        exclusion.around(() -> tables.update(connection, DELETE_ORPHANS, GraphHistories.idOfKey("")));
-    }
-
-    private List<String> ids(Connection connection, String behind) throws SQLException {
-        return tables.query(connection, IDS, row -> row.getString(1), behind, HISTORIES_A_PAGE);
-    }
-
-    private void locking(Connection connection, String lock, Step step) throws SQLException {
-        connection.setAutoCommit(false);
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(BRIEFLY + lock.formatted(tables.schema()));
-            step.run();
-            connection.commit();
-        } finally {
-            if (!connection.isClosed()) {
-                connection.rollback();
-                connection.setAutoCommit(true);
-            }
+        tables.update(connection, "DELETE FROM %s.graph_state");
+        List<List<String>> pages = tables.query(connection, IDS, row -> row.getString(1)).stream()
+                .filter(GraphHistories::isGraph)
+                .gather(Gatherers.windowFixed(HISTORIES_A_PAGE))
+                .toList();
+        for (List<String> page : pages) {
+            insert(connection, page);
         }
     }
 
@@ -116,9 +66,13 @@ public record StateTable(IndexTables tables) {
     public void derive(Connection connection, List<String> persistenceIds) throws SQLException {
         List<String> ids =
                 persistenceIds.stream().filter(GraphHistories::isGraph).toList();
-        Map<String, IndexedState> states = read(connection, ids);
         tables.update(connection, DELETE, (Object)
                 ids.stream().map(GraphHistories::keyOf).toArray(String[]::new));
+        insert(connection, ids);
+    }
+
+    private void insert(Connection connection, List<String> ids) throws SQLException {
+        Map<String, IndexedState> states = read(connection, ids);
         tables.update(
                 connection,
                 INSERT,

@@ -223,11 +223,6 @@ public final class GraphJournal implements AutoCloseable {
         store.forEachName(consumer);
     }
 
-    /** See {@link JournalStore#clusterVersion}. */
-    public int clusterVersion() {
-        return store.clusterVersion();
-    }
-
     /** See {@link JournalStore#listedMillis}. */
     public Optional<Long> listedMillis() {
         return store.listedMillis();

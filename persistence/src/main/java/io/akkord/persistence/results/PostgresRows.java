@@ -1,7 +1,7 @@
 package io.akkord.persistence.results;
 
 import akka.actor.ClassicActorSystemProvider;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.rows.FileRows;
 import io.akkord.execution.rows.RowFolders;
@@ -84,24 +84,32 @@ public final class PostgresRows implements FileRows, RowFolders {
         return outside.with(store);
     }
 
-    /** Reads the version from the journal each time until it is raised, so that all nodes change over at the same moment. */
     @Override
     public boolean isUsed() throws IOException {
         if (isUsed || (!isDefault && System.nanoTime() - unusedUntilNanos < 0)) {
             return isUsed;
         }
-        if (isAllowed() && (hasRows() || (isDefault && write(FIRST_ROW, new byte[] {1}, true, "") == Written.STORED))) {
+        if (hasTable()
+                && (hasRows()
+                        || (isDefault
+                                && isMigrated()
+                                && write(FIRST_ROW, new byte[] {1}, true, "") == Written.STORED))) {
             isUsed = true;
         }
         unusedUntilNanos = System.nanoTime() + RECHECK_NANOS;
         return isUsed;
     }
 
-    private boolean isAllowed() throws IOException {
-        return query(
-                        "SELECT max(version), to_regclass('%1$s.stored_file') IS NOT NULL FROM %1$s.journal_schema",
-                        row -> ClusterFeature.DATABASE_STORE.isIn(row.getInt(1)) && row.getBoolean(2))
-                .get(0);
+    /** A tool may read the journal of an older release, whose results were never in the database. */
+    private boolean hasTable() throws IOException {
+        return query("SELECT to_regclass('%s.stored_file') IS NOT NULL", row -> row.getBoolean(1))
+                .getFirst();
+    }
+
+    /** A tool that reads a journal must not change it. */
+    private boolean isMigrated() throws IOException {
+        return query("SELECT max(version) FROM %s.journal_schema", row -> row.getInt(1) == ClusterVersion.NEWEST)
+                .getFirst();
     }
 
     private boolean hasRows() throws IOException {

@@ -18,14 +18,6 @@ import java.util.concurrent.CompletionStage;
  */
 public interface GraphIndex {
 
-    /**
-     * Derives the states of all graphs from their histories, which may be written meanwhile. It can be broken off and
-     * repeated. Every writer of the journal must be of a release that keeps the index.
-     *
-     * @return true when the states are complete and durable; false if the store has no place for them
-     */
-    CompletionStage<Boolean> build();
-
     /** At most so many states, by the keys of their graphs in ascending order, behind a key; the empty key is before all. */
     CompletionStage<List<Map.Entry<String, IndexedState>>> states(String behind, int most);
 

@@ -1,6 +1,5 @@
 package io.akkord.persistence.store;
 
-import io.akkord.core.graph.ClusterVersion;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -68,11 +67,6 @@ public interface JournalStore extends AutoCloseable {
     /** The key under which a store of files has an event, if the id is known; empty for others. */
     default Optional<byte[]> keyOf(String persistenceId, long sequenceNumber) {
         return Optional.empty();
-    }
-
-    /** Returns the version of the running cluster that serves this journal, or the oldest one if it is read directly. */
-    default int clusterVersion() {
-        return ClusterVersion.OLDEST;
     }
 
     /** Returns the time of a running cluster just before it listed the ids, if it tells it. */

@@ -14,10 +14,6 @@ public record TimelineTable(String schema) {
     private static final String IS_VALID =
             "old.server_start = pg_postmaster_start_time() AND old.xmin::text::bigint = old.written_by & 4294967295";
 
-    private static final String IS_USABLE = """
-        SELECT 1 FROM to_regclass('%s.journal_timeline') AS tab
-        WHERE has_table_privilege(tab, 'SELECT') AND has_table_privilege(tab, 'INSERT') AND has_table_privilege(tab, 'UPDATE')""";
-
     /** Of several coordinators that find no valid row, the first one chooses the id. */
     private static final String BEGIN = """
         INSERT INTO %s.journal_timeline AS old VALUES (TRUE, %s, pg_postmaster_start_time(), txid_current())
@@ -28,11 +24,6 @@ public record TimelineTable(String schema) {
     /** Returns an SQL expression for the id, which is null if the timeline has ended. */
     public String expression() {
         return "(SELECT id FROM " + schema + ".journal_timeline AS old WHERE " + IS_VALID + ")";
-    }
-
-    /** The schema of an older release lacks the table. */
-    boolean isUsable(Connection connection) throws SQLException {
-        return number(connection, IS_USABLE.formatted(schema)).isPresent();
     }
 
     /** Returns the id of the present timeline, and begins one if there is none. */
@@ -46,10 +37,8 @@ public record TimelineTable(String schema) {
 
     /** A tool calls this in the transaction in which it restores or cuts histories. */
     public void end(Connection connection) throws SQLException {
-        if (isUsable(connection)) {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("DELETE FROM " + schema + ".journal_timeline");
-            }
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("DELETE FROM " + schema + ".journal_timeline");
         }
     }
 

@@ -20,7 +20,7 @@ public final class TimelineWatch {
     private final TimelineTable table;
     private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> writers = new ConcurrentHashMap<>();
-    private volatile boolean hasTable;
+    private volatile boolean isKnown;
     private volatile long current;
     private final AtomicLong changes = new AtomicLong();
     private List<String> risks = List.of();
@@ -39,9 +39,9 @@ public final class TimelineWatch {
         return changes.get();
     }
 
-    /** Returns the id that a write must find in the database. It is empty as long as the schema has no table for it. */
+    /** Returns the id that a write must find in the database. It is empty until the timeline has been read. */
     public OptionalLong fence() {
-        return hasTable ? OptionalLong.of(current) : OptionalLong.empty();
+        return isKnown ? OptionalLong.of(current) : OptionalLong.empty();
     }
 
     /** Notes that the writer of a history has read it after this number of {@link #changes}. */
@@ -69,12 +69,12 @@ public final class TimelineWatch {
 
     /** Returns an SQL expression by which a query reads the timeline without a further round trip. */
     public String expression() {
-        return hasTable ? table.expression() : "NULL::bigint";
+        return isKnown ? table.expression() : "NULL::bigint";
     }
 
     /** Takes the value of the {@link #expression}. Afterwards {@link #current} is at least as recent as that query. */
     public void saw(Connection connection, @Nullable Object id) throws SQLException {
-        if (!Long.valueOf(current).equals(id) && (hasTable || table.isUsable(connection))) {
+        if (!Long.valueOf(current).equals(id)) {
             refresh(connection);
         }
     }
@@ -82,7 +82,7 @@ public final class TimelineWatch {
     /** It reads again under the lock, so that a late answer cannot bring an earlier timeline back. */
     public synchronized void refresh(Connection connection) throws SQLException {
         long present = table.read(connection);
-        boolean hasChanged = hasTable && present != current;
+        boolean hasChanged = isKnown && present != current;
         // Whoever sees the new id must also see that the former timeline is over.
         changes.addAndGet(hasChanged ? 1 : 0);
         current = present;
@@ -91,7 +91,7 @@ public final class TimelineWatch {
                     "the journal's database was restarted, restored or replaced by a standby, and may have lost its last commits; all state is read from it again");
             List.copyOf(listeners).forEach(Runnable::run);
         }
-        hasTable = true;
+        isKnown = true;
     }
 
     /** Logs the {@link CommitRisks} when they change. Calls must not overlap. */

@@ -44,8 +44,6 @@ CREATE TABLE IF NOT EXISTS ${schema}.snapshot (
   PRIMARY KEY (persistence_id, sequence_number)
 );
 
-${index}
-
 ${added}
 
 CREATE TABLE IF NOT EXISTS ${schema}.journal_schema (

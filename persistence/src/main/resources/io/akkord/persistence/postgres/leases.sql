@@ -5,6 +5,7 @@ CREATE TABLE IF NOT EXISTS ${schema}.current_cluster (
 );
 
 -- Each coordinator renews one row. A row without a cluster belongs to a coordinator that waits to be admitted.
+-- The constraint admits no node of an earlier release, not even one that was already running.
 CREATE TABLE IF NOT EXISTS ${schema}.coordinator_lease (
   holder TEXT PRIMARY KEY,
   address TEXT NOT NULL,
@@ -15,5 +16,6 @@ CREATE TABLE IF NOT EXISTS ${schema}.coordinator_lease (
   unreachable TEXT[] NOT NULL,
   renewed_at TIMESTAMPTZ NOT NULL,
   cluster TEXT REFERENCES ${schema}.current_cluster (id),
-  admitted_at TIMESTAMPTZ
+  admitted_at TIMESTAMPTZ,
+  CONSTRAINT ${fence}
 );

@@ -147,7 +147,7 @@ class LevelDbPreflightTest {
         Path version = HighWaterMark.directoryBeside(journal()).resolve("version");
         Files.createSymbolicLink(version, version);
 
-        assertThatThrownBy(new LevelDbVersion(journal())::read)
+        assertThatThrownBy(new LevelDbVersion(journal())::isCurrent)
                 .hasMessageContaining("try again")
                 .hasMessageNotContaining("delete");
     }

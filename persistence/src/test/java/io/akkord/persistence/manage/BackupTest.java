@@ -11,7 +11,6 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Schedule;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
@@ -140,11 +139,6 @@ class BackupTest {
         @Override
         public Optional<Long> listedMillis() {
             return Optional.of(listedMillis);
-        }
-
-        @Override
-        public int clusterVersion() {
-            return ClusterFeature.COMMIT_TIMES.version();
         }
 
         @Override

@@ -167,15 +167,8 @@ public final class IgnoredSettings {
     }
 
     private void network(NodePlan plan, Use use) {
-        if (plan.discoversInDatabase()) {
-            warn("the leases in the database say which coordinators there are", "discovery.coordinators");
-        }
         if (plan.discovers()) {
             warn("akkord.discovery.method finds the coordinators", "cluster");
-        } else {
-            warn(
-                    "akkord.discovery.method is none; the coordinators are those in akkord.join",
-                    "discovery.coordinators");
         }
         if (use != Use.CLIENT
                 && (plan.is(Role.COORDINATOR)

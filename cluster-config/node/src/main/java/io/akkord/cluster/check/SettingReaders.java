@@ -30,7 +30,7 @@ enum SettingReaders {
             "worker.leave-timeout",
             "worker.interrupt-grace",
             "coordinator.lease"),
-    MEMBERS("nodes", "join", "discovery.coordinators", "http", "measurements"),
+    MEMBERS("nodes", "join", "http", "measurements"),
     CLIENTS("commands and programs that connect", "access.token-file"),
     PROGRAMS("local sessions", "local");
 

@@ -2,7 +2,6 @@ package io.akkord.cluster.check;
 
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.membership.Members;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
@@ -165,8 +164,7 @@ public final class SharedStore {
         }
         return Check.SHARED_CHECKPOINTS.ok(
                 visit.coordinator() + " keeps results and sent code of up to " + (FileRows.MOST_BYTES >> 20)
-                        + " MiB each in the database, from cluster version " + ClusterFeature.DATABASE_STORE.version()
-                        + " on. Larger data and the keyed state of streams would need a shared akkord.storage.checkpoints");
+                        + " MiB each in the database. Larger data and the keyed state of streams would need a shared akkord.storage.checkpoints");
     }
 
     /** Looks for the marker of the coordinator that was visited. */

@@ -4,30 +4,20 @@ import akka.actor.typed.ActorSystem;
 import io.akkord.actors.NodeRuntime;
 import io.akkord.actors.RemoteSession;
 import io.akkord.actors.jackson.JacksonSource;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.worker.WorkerHost;
-import io.akkord.api.Results;
 import io.akkord.cluster.monitor.Measuring;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.HostPort;
-import io.akkord.execution.log.Notice;
-import io.akkord.persistence.store.JournalVersionException;
-import io.akkord.persistence.store.StoredVersion;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The only place that calls the actors' entry. */
 final class ActorEntry implements NodeActors {
 
     private final NodeStatus vitals;
-
-    /** Runs on a coordinator's first actor system, before its actors start. */
-    private final Consumer<ActorSystem<?>> versioning;
 
     private final JacksonSource serializers;
 
@@ -36,13 +26,12 @@ final class ActorEntry implements NodeActors {
     }
 
     ActorEntry(JacksonSource serializers) {
-        this(new NodeStatus(), serializers, system -> {});
+        this(new NodeStatus(), serializers);
     }
 
-    private ActorEntry(NodeStatus vitals, JacksonSource serializers, Consumer<ActorSystem<?>> versioning) {
+    private ActorEntry(NodeStatus vitals, JacksonSource serializers) {
         this.serializers = serializers;
         this.vitals = vitals;
-        this.versioning = versioning;
     }
 
     private record HostOf(WorkerHost worker) implements Host {
@@ -140,29 +129,7 @@ final class ActorEntry implements NodeActors {
 
     @Override
     public NodeActors reportingTo(NodeStatus told) {
-        return new ActorEntry(told, serializers, versioning);
-    }
-
-    @Override
-    public NodeActors keepingVersion(StoredVersion stored, boolean raises) {
-        return new ActorEntry(vitals, serializers, system -> {
-            ClusterVersions versions = ClusterVersions.get(system);
-            versions.follow(stored);
-            if (raises && stored.isShared()) {
-                raiseIfPossible(versions);
-            } else if (raises) {
-                versions.raise();
-            }
-        });
-    }
-
-    /** A program whose database user may not add tables keeps running at its old version. */
-    private static void raiseIfPossible(ClusterVersions versions) {
-        try {
-            Results.await(versions.raiseIfSupported(List.of()));
-        } catch (JournalVersionException lacksTables) {
-            Notice.give("the cluster stays at version " + versions.version() + ": " + lacksTables.getMessage());
-        }
+        return new ActorEntry(told, serializers);
     }
 
     @Override
@@ -174,7 +141,6 @@ final class ActorEntry implements NodeActors {
 
     @Override
     public Running start(ActorSystem<?> system, NodeSettings settings, Optional<Host> host, AbandonedGraphs leftovers) {
-        versioning.accept(system);
         serializers.useIn(system);
         return RunningOf.start(
                 system, settings, vitals, () -> NodeRuntime.start(system, settings, workerOf(host), leftovers));

@@ -102,8 +102,7 @@ public final class AkkordExtension implements Extension {
                 .map(settings -> AkkordNode.openPort(settings, plan, vitals))
                 .ifPresent(port -> Stages.whenDone(system.getWhenTerminated(), port::close));
         SystemMembership membership = SystemMembership.begin(system, plan);
-        ClusterAccess access =
-                start(system, plan, Preflight.withVersion(plan, actors, false).reportingTo(vitals), membership);
+        ClusterAccess access = start(system, plan, actors.reportingTo(vitals), membership);
         return new AkkordExtension(() -> {
             membership.require();
             return access;

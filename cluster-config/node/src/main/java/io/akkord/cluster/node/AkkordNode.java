@@ -121,7 +121,7 @@ public final class AkkordNode implements AutoCloseable {
         AkkordNode node = start(
                 plan,
                 ProgramClasses.ofThisThread(),
-                Preflight.withVersion(plan, new ActorEntry(serializers.apply(plan.config())), true),
+                new ActorEntry(serializers.apply(plan.config())),
                 unfinished.leftovers());
         if (local.processes() > 0) {
             node.startProcesses(local);
@@ -158,7 +158,7 @@ public final class AkkordNode implements AutoCloseable {
 
     static AkkordNode start(NodePlan plan, ClassLoader userClasses, NodeActors actors) {
         IgnoredSettings.log(IgnoredSettings.of(plan, IgnoredSettings.Use.NODE));
-        return start(plan, userClasses, Preflight.withVersion(plan, actors, false), AbandonedGraphs.thatGoOn());
+        return start(plan, userClasses, actors, AbandonedGraphs.thatGoOn());
     }
 
     private static AkkordNode start(

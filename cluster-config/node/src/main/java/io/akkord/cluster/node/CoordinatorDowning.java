@@ -2,16 +2,11 @@ package io.akkord.cluster.node;
 
 import akka.actor.ActorSystem;
 import akka.actor.Props;
-import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.Cluster;
 import akka.cluster.DowningProvider;
 import akka.cluster.sbr.SplitBrainResolver;
 import akka.cluster.sbr.SplitBrainResolverSettings;
-import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.DataCentres;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.cluster.settings.DatabaseSettings;
-import io.akkord.cluster.settings.SettingsReader;
 import scala.Option;
 import scala.concurrent.duration.FiniteDuration;
 
@@ -42,15 +37,8 @@ public final class CoordinatorDowning extends DowningProvider {
         if (!cluster.selfDataCenter().equals(DataCentres.COORDINATORS)) {
             return Option.empty();
         }
-        int configured = SettingsReader.coordinators(system.settings().config());
         return Option.apply(SplitBrainResolver.props(
                 settings.DowningStableAfter(),
-                new CoordinatorStrategy(
-                        cluster.selfDataCenter(), cluster.selfUniqueAddress(), configured, this::leasesDecide)));
-    }
-
-    private boolean leasesDecide() {
-        return DatabaseSettings.readIfUsed(system.settings().config()).isPresent()
-                && ClusterVersions.get(Adapter.toTyped(system)).supports(ClusterFeature.COORDINATOR_LEASES);
+                new CoordinatorStrategy(cluster.selfDataCenter(), cluster.selfUniqueAddress())));
     }
 }

@@ -53,7 +53,6 @@ final class CoordinatorPeers implements Peers {
     private final @Nullable Joining joining;
     private final List<LeaseRow> predecessors = new ArrayList<>();
     private long renewals;
-    private List<HostPort> tried = List.of();
     private long connectFailures;
 
     private CoordinatorPeers(
@@ -166,15 +165,6 @@ final class CoordinatorPeers implements Peers {
     }
 
     @Override
-    public void joinOlderRelease() {
-        List<HostPort> known = joining == null || plan.discoversInDatabase() ? List.of() : joining.coordinators();
-        if (!known.equals(tried)) {
-            tried = known;
-            ActorSystems.join(system, known);
-        }
-    }
-
-    @Override
     public boolean isJoinedByApplication() {
         return joining == null;
     }
@@ -202,8 +192,7 @@ final class CoordinatorPeers implements Peers {
             return plan.joinsOthers() || isJoinedByApplication() ? Optional.empty() : Optional.of(NOT_SHARED);
         }
         if (holders.stream().allMatch(row -> row.holder().address().isEmpty())) {
-            return Optional.of(
-                    "That program uses the journal exclusively or runs an older release, so stop it before you start replicas");
+            return Optional.of("That program uses the journal exclusively, so stop it before you start replicas");
         }
         return holders.stream().allMatch(this::isBehindLoopback)
                 ? Optional.of(

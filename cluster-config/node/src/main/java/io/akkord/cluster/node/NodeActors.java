@@ -5,7 +5,6 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.HostPort;
-import io.akkord.persistence.store.StoredVersion;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -100,15 +99,6 @@ interface NodeActors {
 
     /** The same, telling of each host and life that it starts. */
     NodeActors reportingTo(NodeStatus vitals);
-
-    /**
-     * The same for a coordinator whose journal keeps the cluster's version there.
-     *
-     * @param raises whether the node raises the version itself as soon as all nodes support that
-     */
-    default NodeActors keepingVersion(StoredVersion stored, boolean raises) {
-        return this;
-    }
 
     Host host(NodeSettings settings, ClassLoader userClasses);
 

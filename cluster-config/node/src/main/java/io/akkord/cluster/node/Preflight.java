@@ -21,13 +21,12 @@ import io.akkord.execution.log.Notice;
 import io.akkord.execution.rows.StoreDatabase;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.leveldb.LevelDbPreflight;
-import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.manage.JournalEdit;
+import io.akkord.persistence.migration.PostgresMigration;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.LocalSnapshots;
 import io.akkord.persistence.results.PostgresRows;
-import io.akkord.persistence.store.StoredVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +44,7 @@ final class Preflight {
     private Preflight() {}
 
     /**
-     * Makes the directories of the node and tries its journal.
+     * Makes the directories of the node and tries its journal, which is migrated if an earlier release wrote it.
      *
      * @return gives up the node's claim to its journal, and must be run once the journal is closed
      * @throws io.akkord.persistence.store.JournalUnavailableException if the journal cannot be used
@@ -108,21 +107,6 @@ final class Preflight {
                 .ifPresent(directories::protect);
     }
 
-    /**
-     * The actors of a node, with the version that its journal keeps.
-     *
-     * @param isProgram whether the node is a program's own cluster, which no operator looks after
-     */
-    static NodeActors withVersion(NodePlan plan, NodeActors actors, boolean isProgram) {
-        if (!plan.is(Role.COORDINATOR)) {
-            return actors;
-        }
-        StoredVersion stored = plan.database()
-                .<StoredVersion>map(PostgresSchema::new)
-                .orElseGet(() -> new LevelDbVersion(plan.settings().storage().journal()));
-        return actors.keepingVersion(stored, plan.isAlone() || (isProgram && plan.port() == 0));
-    }
-
     /** Fails if nobody could connect to this process, whatever its ports are. */
     static void requireOwnEnd(NodePlan plan) {
         LocalEndpointCheck own = new LocalEndpointCheck(plan);
@@ -177,8 +161,8 @@ final class Preflight {
             if (plan.discoversInDatabase()) {
                 schema.createIfMissing();
             }
-            schema.check("akkord preflight");
-            schema.addTables();
+            PostgresMigration.run(plan.database().get());
+            schema.checkForWriting("akkord preflight");
             findRows(plan.database().get(), storage);
             return () -> {};
         }

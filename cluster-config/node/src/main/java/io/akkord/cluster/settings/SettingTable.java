@@ -37,7 +37,6 @@ public final class SettingTable {
     static final Texts JOIN = new Texts("akkord.join", ADDRESSES);
     static final Texts CLUSTER = new Texts("akkord.cluster", ADDRESSES);
     static final Choice DISCOVERY = new Choice("akkord.discovery.method", List.of("none", "database", "kubernetes"));
-    static final Count DISCOVERED_COORDINATORS = count("discovery.coordinators", 1, 9);
     static final Text SECRET_FILE = new Text("akkord.secret-file", "a path; ~/ is the home directory");
     static final Text DIRECTORY = new Text("akkord.directory", "a path, relative to the working directory");
     static final Choice LOCAL_RESUME = new Choice("akkord.local.resume", List.of("off", "on", "forget"));
@@ -159,7 +158,6 @@ public final class SettingTable {
             JOIN,
             CLUSTER,
             DISCOVERY,
-            DISCOVERED_COORDINATORS,
             SECRET_FILE,
             DIRECTORY,
             LOCAL_RESUME,

@@ -6,7 +6,6 @@ import io.akkord.api.SettingsException;
 import io.akkord.api.Sharing;
 import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.api.scratch.Provisions;
-import io.akkord.cluster.discovery.DatabaseDiscovery;
 import io.akkord.cluster.discovery.Discovery;
 import io.akkord.cluster.tls.SecretFile;
 import io.akkord.cluster.tls.TlsMaterial;
@@ -78,18 +77,6 @@ public final class SettingsReader {
     static Optional<Discovery> discovery(Config config) {
         String method = new CheckedConfig(config).choice(SettingTable.DISCOVERY);
         return method.equals("database") ? Optional.of(DatabaseSettings.discovery(config)) : Discovery.of(method);
-    }
-
-    /** How many coordinators the settings say there are; 0 if they do not. */
-    public static int coordinators(Config config) {
-        if (discovery(config)
-                .filter(method -> !(method instanceof DatabaseDiscovery))
-                .isPresent()) {
-            return new CheckedConfig(config).count(SettingTable.DISCOVERED_COORDINATORS);
-        }
-        return (int) addresses(new CheckedConfig(config).texts(SettingTable.JOIN)).stream()
-                .distinct()
-                .count();
     }
 
     /** What becomes of graphs that ended programs left unfinished where a program is its own cluster: off, on or forget. */
@@ -243,7 +230,6 @@ public final class SettingsReader {
     private List<HostPort> join(Set<Role> roles, JournalBackend backend) {
         List<HostPort> join = addresses(checked.texts(SettingTable.JOIN));
         JoinList list = new JoinList(join, checked);
-        checked.count(SettingTable.DISCOVERED_COORDINATORS);
         if (discovery(config).isPresent()) {
             return list.withDiscovery(roles.contains(Role.COORDINATOR) && !backend.isShared());
         }

@@ -28,13 +28,6 @@ class DiscoverySettingsTest {
     }
 
     @Test
-    void theVoteCountsAsManyCoordinatorsAsTheSettingSays() {
-        NodePlan plan = plan("akkord { profile = [coordinator, postgresql], discovery.coordinators = 5 }");
-
-        assertThat(SettingsReader.coordinators(plan.config())).isEqualTo(5);
-    }
-
-    @Test
     void aJoinListAndAJournalOfOnesOwnAreRefused() {
         assertRefused("akkord { profile = worker, join = \"127.0.0.1:1\" }", "set only one");
         assertRefused("akkord.profile = coordinator", "profile postgresql");

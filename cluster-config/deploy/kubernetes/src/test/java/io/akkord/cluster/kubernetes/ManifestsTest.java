@@ -84,14 +84,7 @@ class ManifestsTest {
 
         assertThat(plane.kubectl(STRICTLY + " --output=yaml --filename", rendered)
                         .output())
-                .contains(
-                        "coordinators = 5",
-                        "pool: steady",
-                        "key: spot",
-                        "- /app.jar",
-                        "role: bucket",
-                        "[/data]",
-                        "- 5m")
+                .contains("replicas: 5", "pool: steady", "key: spot", "- /app.jar", "role: bucket", "[/data]", "- 5m")
                 .doesNotContain("create-schema");
     }
 

@@ -55,25 +55,6 @@ class EqualReplicasTest {
 
     @Test
     @Timeout(120)
-    void aServiceWhoseUserMayNotAddTablesKeepsRunningAtItsOldVersion() throws Exception {
-        new PostgresSchema(journal).create();
-        sql("""
-        DROP TABLE %1$s.coordinator_lease, %1$s.current_cluster, %1$s.stored_file, %1$s.journal_timeline, %1$s.outbox;
-        UPDATE %1$s.journal_schema SET version = 3;
-        CREATE ROLE modest_replica LOGIN PASSWORD 'modest';
-        GRANT USAGE ON SCHEMA %1$s TO modest_replica;
-        GRANT ALL ON ALL TABLES IN SCHEMA %1$s TO modest_replica;
-        GRANT USAGE ON ALL SEQUENCES IN SCHEMA %1$s TO modest_replica""".formatted(journal.schema()));
-        try (AkkordNode node =
-                replica(new PostgresAccess(journal.url(), "modest_replica", "modest", journal.schema()))) {
-            assertThat(node.akkord().compute("long", Task.call(String::repeat, "ab", 1000)))
-                    .hasSize(2000);
-        }
-        assertThat(new PostgresSchema(journal).read()).isEqualTo(3);
-    }
-
-    @Test
-    @Timeout(120)
     void aToolWithTheSettingsOfReplicasComputesByItself() {
         try (Session tool = TemporarySessions.onNode(settings(journal, "akkord.discovery.method = database"), false)) {
             assertThat(tool.compute(Task.call(String::length, "four"))).isEqualTo(4);

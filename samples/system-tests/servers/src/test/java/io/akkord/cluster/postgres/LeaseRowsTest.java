@@ -9,10 +9,7 @@ import io.akkord.cluster.discovery.DatabaseDiscovery;
 import io.akkord.core.membership.LeaseRow;
 import io.akkord.persistence.lease.JournalLease;
 import io.akkord.persistence.lease.LeaseRows;
-import io.akkord.persistence.postgres.FoundingLock;
-import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
-import io.akkord.persistence.postgres.PostgresSchema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -80,25 +77,6 @@ class LeaseRowsTest {
                 assertThatThrownBy(() -> lease.requireUntilCommit(transaction))
                         .hasMessageContaining("others may have changed it");
             }
-        }
-    }
-
-    @Test
-    void theLockOfOlderReleasesIsRespectedAndHeldUntilTheVersionIsRaised() throws Exception {
-        try (Connection connection = journal.connect("a test");
-                FoundingLock older = new FoundingLock(journal, "older release")) {
-            new IndexTables(journal.schema()).update(connection, "UPDATE %s.journal_schema SET version = 3");
-            try (JournalLease lease = JournalLease.acquire(journal, "tool", "")) {
-                assertThat(older.tryFound()).isFalse();
-                new PostgresSchema(journal).raise(4);
-                new IndexTables(journal.schema())
-                        .execute(connection, "SELECT pg_advisory_lock(hashtextextended('akkord %s', 0))");
-                assertThat(lease.isValid()).isTrue();
-            }
-            new IndexTables(journal.schema()).update(connection, "DELETE FROM %s.journal_schema WHERE version = 4");
-
-            assertThatThrownBy(() -> JournalLease.acquire(journal, "tool", ""))
-                    .hasMessageContaining("is in use by a test");
         }
     }
 

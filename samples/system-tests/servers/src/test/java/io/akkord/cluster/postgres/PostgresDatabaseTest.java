@@ -16,13 +16,13 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.JournalRecord;
+import io.akkord.persistence.migration.PostgresMigration;
 import io.akkord.persistence.postgres.ChainedWrite;
 import io.akkord.persistence.postgres.LostEndException;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresDatabase;
 import io.akkord.persistence.postgres.PostgresIndex;
 import io.akkord.persistence.postgres.PostgresProblems;
-import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
@@ -439,8 +439,7 @@ class PostgresDatabaseTest {
     }
 
     @Test
-    void aSchemaGetsItsIndexWhileItIsWritten() throws Exception {
-        change("DROP TABLE %1$s.graph_state, %1$s.graph_name, %1$s.graph_index");
+    void theMigrationDerivesTheIndexFromTheHistories() throws Exception {
         GraphIndex index = new PostgresIndex(system);
         failed("ended");
         Life later = failed("later");
@@ -450,14 +449,11 @@ class PostgresDatabaseTest {
                 "UPDATE %s.event_journal SET deleted = TRUE WHERE persistence_id = 'graph|deleted' AND sequence_number < 3");
         change("DELETE FROM %s.event_journal WHERE persistence_id = 'graph|deleted' AND sequence_number = 1");
         assertThatThrownBy(() -> failed("deleted")).hasCauseInstanceOf(HistoryChangedException.class);
-        assertThat(Results.await(index.build())).isFalse();
-
-        new PostgresSchema(journal).create();
         later.write(RESUMED).join();
-        assertThat(states(index)).containsOnly(Map.entry("later", IndexedState.OPEN));
+        change("DELETE FROM %1$s.graph_state; UPDATE %1$s.journal_schema SET version = 3");
         change("INSERT INTO %s.graph_state VALUES ('ended', 'OPEN', 0), ('deleted', 'OPEN', 0), ('gone', 'OPEN', 0)");
 
-        assertThat(Results.await(index.build())).isTrue();
+        PostgresMigration.run(journal);
         assertThat(states(index))
                 .containsOnly(
                         Map.entry("ended", new IndexedState("FAILED", 5)),

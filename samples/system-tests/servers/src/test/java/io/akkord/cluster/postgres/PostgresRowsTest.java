@@ -19,9 +19,9 @@ import io.akkord.execution.code.CodeStore;
 import io.akkord.execution.code.SharedCode;
 import io.akkord.execution.rows.FileRows;
 import io.akkord.persistence.manage.UnusedCode;
+import io.akkord.persistence.migration.PostgresMigration;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
-import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.results.PostgresRows;
 import java.io.IOException;
@@ -104,11 +104,11 @@ class PostgresRowsTest {
     }
 
     @Test
-    void resultsGoToTheDirectoryUntilTheVersionIsRaisedAndStayValidThere() throws SQLException {
+    void resultsInTheDirectoryOfAnOlderJournalStayValidThere() throws SQLException {
         execute(journal, "DROP TABLE %1$s.stored_file; UPDATE %1$s.journal_schema SET version = 3");
         CheckpointStore store = store("a");
         store.store(GRAPH, 1, SMALL);
-        new PostgresSchema(journal).raise(4);
+        PostgresMigration.run(journal);
         store.store(GRAPH, 2, SMALL);
 
         assertThat(store.read(GRAPH, 1)).contains(SMALL);

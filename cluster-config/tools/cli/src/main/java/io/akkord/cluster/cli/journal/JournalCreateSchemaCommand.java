@@ -5,6 +5,7 @@ import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
+import io.akkord.persistence.migration.PostgresMigration;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSchema;
 import java.util.concurrent.Callable;
@@ -42,6 +43,9 @@ final class JournalCreateSchemaCommand implements Callable<Integer> {
         if (showSql) {
             context.terminal().data(schema.sql().stripTrailing());
             return ExitCode.OK;
+        }
+        if (schema.exists()) {
+            PostgresMigration.run(database);
         }
         schema.create();
         context.terminal().say("The journal is ready: " + database);
