@@ -6,7 +6,7 @@
 
   <groupId>io.akkord</groupId>
   <artifactId>akkord-parent</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Akkord: parent</name>
   <description>A distributed, event-sourced task-graph runtime for the JVM.</description>

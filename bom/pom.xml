@@ -6,7 +6,7 @@
   <!-- Without a parent: whoever imports this page gets what stands in it, and nothing of how Akkord is built and tested. -->
   <groupId>io.akkord</groupId>
   <artifactId>akkord-bom</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Akkord: versions</name>
   <description>The versions of Akkord's artifacts, and of the families of libraries that it needs each in one version.</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.akkord</groupId>
     <artifactId>akkord-system-tests</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
 
   <artifactId>akkord-system-tests-servers</artifactId>

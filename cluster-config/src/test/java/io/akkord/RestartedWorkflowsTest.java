@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a workflow has recorded survives the restart of its node, and the raise of the cluster's version. */
+/** What a workflow has recorded survives the restart of its node. */
 @Timeout(180)
 class RestartedWorkflowsTest {
 

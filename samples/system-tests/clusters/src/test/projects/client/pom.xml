@@ -9,7 +9,7 @@
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-client</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
   </dependencies>
 </project>

@@ -9,47 +9,47 @@
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-storage-hadoop</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-table-delta</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-table-iceberg</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-stream</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-learn-network</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-kubernetes</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-console</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-jdbc</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
   </dependencies>
 </project>

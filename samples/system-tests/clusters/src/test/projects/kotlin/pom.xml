@@ -10,12 +10,12 @@
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-client</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>org.jetbrains.kotlin</groupId>

@@ -9,12 +9,12 @@
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-client</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-table</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
       <exclusions>
         <exclusion>
           <groupId>org.duckdb</groupId>

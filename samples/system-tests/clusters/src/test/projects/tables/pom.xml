@@ -9,12 +9,12 @@
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-table</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
   </dependencies>
 </project>

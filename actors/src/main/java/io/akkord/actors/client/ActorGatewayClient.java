@@ -80,8 +80,8 @@ final class ActorGatewayClient extends GatewayClient {
     }
 
     /** Ends this client if it turns out that its coordinators run another release. */
-    void probe() {
-        gateways.probe();
+    void checkBuilds() {
+        gateways.checkBuilds();
     }
 
     /** Those that this client was given, or those of its own node's cluster. */

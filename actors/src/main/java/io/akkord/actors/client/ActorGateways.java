@@ -9,6 +9,7 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.AdminLookup;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.ReconnectProbe;
 import io.akkord.actors.membership.VersionAnnouncement;
@@ -17,7 +18,6 @@ import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphRejectedException;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.Recipient;
@@ -26,10 +26,11 @@ import io.akkord.execution.client.Gateways;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -60,7 +61,7 @@ final class ActorGateways implements Gateways {
     }
 
     /** Asks the nodes whether their build fits this one. */
-    void probe() {
+    void checkBuilds() {
         knock.atAll();
     }
 
@@ -188,13 +189,20 @@ final class ActorGateways implements Gateways {
         return Addresses.isAlone(system);
     }
 
+    /** Akka answers for an actor without the journal and the supervisors. */
     @Override
-    public OptionalInt ownVersion() {
-        return OptionalInt.of(ClusterVersion.NEWEST);
-    }
-
-    @Override
-    public CompletionStage<Integer> askVersion(int wanted) {
-        return CompletableFuture.completedStage(ClusterVersion.NEWEST);
+    public CompletionStage<?> probe() {
+        CompletableFuture<Boolean> any = new CompletableFuture<>();
+        CompletableFuture<?>[] asked = coordinators().stream()
+                .map(coordinator -> AdminLookup.of(system, coordinator)
+                        .thenRun(() -> any.complete(true))
+                        .toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new);
+        return any.applyToEither(CompletableFuture.allOf(asked).handle((_, _) -> any.isDone()), answered -> {
+            if (!answered) {
+                throw new CompletionException(new TimeoutException("no coordinator has answered"));
+            }
+            return true;
+        });
     }
 }

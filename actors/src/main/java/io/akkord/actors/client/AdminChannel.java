@@ -50,7 +50,7 @@ final class AdminChannel implements OperatorChannel {
                 return expect(kind, reply.get());
             }
             endpoint = null;
-            gateway.probe();
+            gateway.checkBuilds();
             pause();
         }
         throw gateway.unavailable(PATIENCE);

@@ -10,7 +10,6 @@ import io.akkord.api.Coordination;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.core.access.Pass;
 import io.akkord.core.explain.Explanation;
@@ -144,8 +143,8 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
     public Session forTask(ValueCodec codec, ProgramCode program) {
         GatewaySession session =
                 new GatewaySession(new Clients(patient, patient, coordinating), transfer, codec, () -> false);
-        session.encoders = atMost -> new OperationEncoder(
-                atMost < codec.graphVersion() ? codec.forCluster(atMost) : codec, program, patient.version());
+        session.encoders =
+                atMost -> new OperationEncoder(atMost < codec.graphVersion() ? codec.forGraph(atMost) : codec, program);
         return session;
     }
 
@@ -220,10 +219,7 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
 
     @Override
     public Coordination coordination() {
-        return coordinating
-                .coordination()
-                .coordination(codec.forSharedValues(
-                        () -> Results.await(coordinating.version().current())));
+        return coordinating.coordination().coordination(codec.forSharedValues());
     }
 
     /** For the permits of this node's worker: it goes on when the session is closed. */

@@ -3,7 +3,6 @@ package io.akkord.actors.client;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalEntry;

@@ -5,7 +5,6 @@ import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
 import io.akkord.core.attribute.AttributeKeys;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
@@ -95,11 +94,6 @@ final class SendingEncoder implements ValueEncoder {
     }
 
     @Override
-    public int clusterVersion() {
-        return ClusterVersion.NEWEST;
-    }
-
-    @Override
     public int graphVersion() {
         return encoder.graphVersion();
     }
@@ -114,7 +108,7 @@ final class SendingEncoder implements ValueEncoder {
     /** Waits until the cluster has the code. */
     @Override
     public ProgramCode program() {
-        return code().from(provenance).reading(encoder.program().readableVersion());
+        return code().from(provenance).reading(encoder.program().graphVersion());
     }
 
     private ProgramCode code() {

@@ -38,7 +38,6 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
             Map.entry(GraphCommand.ExtendGraph.class, Action.EXTEND),
             Map.entry(GraphCommand.SealGraph.class, Action.EXTEND),
             Map.entry(GraphCommand.SetSchedule.class, Action.SCHEDULE),
-            Map.entry(GraphCommand.SetScheduleWithPolicies.class, Action.SCHEDULE),
             Map.entry(GraphCommand.TriggerRun.class, Action.TRIGGER),
             Map.entry(GraphCommand.BackfillRuns.class, Action.BACKFILL),
             Map.entry(GraphCommand.SignalPart.class, Action.SIGNAL),
@@ -59,8 +58,7 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
             Map.entry(GraphCommand.RetryTask.class, Action.RETRY_TASK),
             Map.entry(GraphCommand.ResolveDivergence.class, Action.RESOLVE_DIVERGENCE),
             Map.entry(GraphCommand.DeclareLost.class, Action.DECLARE_LOST),
-            Map.entry(GraphCommand.AcceptCode.class, Action.ACCEPT_CODE),
-            Map.entry(GraphCommand.AcceptChanged.class, Action.ACCEPT_CODE));
+            Map.entry(GraphCommand.AcceptCode.class, Action.ACCEPT_CODE));
 
     private Request(Action action, String target, ActorRef<?> asker) {
         this(action, target, Optional.of(asker));

@@ -221,11 +221,9 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
         }
 
         @Override
-        public Optional<WorkerInfo> admit(DirectoryCommand.Register request) {
+        public void admit(DirectoryCommand.Register request) {
             WorkerInfo worker = request.worker();
-
             connections.keepOpen(ActorRecipient.refOf(request.replyTo()), worker.transferHost(), worker.transferPort());
-            return Optional.of(worker);
         }
 
         @Override

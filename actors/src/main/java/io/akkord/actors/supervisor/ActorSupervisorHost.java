@@ -14,7 +14,6 @@ import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.actors.statistics.GraphMeter;
 import io.akkord.api.GraphId;
 import io.akkord.core.access.AdmissionPolicy;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.ClientReply;
@@ -137,11 +136,6 @@ final class ActorSupervisorHost implements SupervisorHost {
     @Override
     public Timers timers() {
         return timers;
-    }
-
-    @Override
-    public int clusterVersion() {
-        return ClusterVersion.NEWEST;
     }
 
     @Override

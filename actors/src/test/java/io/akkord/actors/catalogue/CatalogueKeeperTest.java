@@ -28,7 +28,6 @@ import io.akkord.core.load.ClusterLoad;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
 import io.akkord.core.protocol.ClientReply;
-import io.akkord.core.quota.Share;
 import io.akkord.core.quota.Usage;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.HighWaterMark;
@@ -323,9 +322,7 @@ class CatalogueKeeperTest {
                 new CatalogueCommand.ReleaseSlots("a"),
                 new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, ActorRecipient.of(client.ref())),
                 new CatalogueCommand.AdmitGraph("a", "ada", Quota.NONE, ActorRecipient.of(client.ref())),
-                new CatalogueCommand.ReportUsage(
-                        new Usage("a", "ada", 0, true, new Usage.Slots(0, Share.NONE, 0, false)),
-                        ActorRecipient.of(client.ref())),
+                new CatalogueCommand.ReportUsage(new Usage("a", "ada", 0, true)),
                 new CatalogueCommand.ListGraphs(ActorRecipient.of(client.ref()))));
         assertThat(RemoteMessages.records(CatalogueCommand.class)).hasSize(messages.size());
         Understanding.assertUnderstood(kit, catalogue, List.of(CatalogueCommand.class), messages, new Stranger());

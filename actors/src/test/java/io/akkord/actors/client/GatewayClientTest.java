@@ -11,7 +11,7 @@ import com.typesafe.config.ConfigFactory;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.VersionAnnouncement;
 import io.akkord.actors.node.Patience;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** A client of gateways that end, and start anew at the same address, as a coordinator does that joins again. */
 class GatewayClientTest {
 
-    private static final String GATEWAY = Addresses.gateway(ClusterVersion.NEWEST);
+    private static final String GATEWAY = Addresses.gateway(FormatVersion.CURRENT);
     private static final Duration LONG = Duration.ofSeconds(60);
 
     private final int port = freePort();

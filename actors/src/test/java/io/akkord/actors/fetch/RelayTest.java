@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.actors.measure.TransferTally;
 import io.akkord.actors.node.TransferChannel;
 import io.akkord.api.TaskEnvironment;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.message.WorkerAddress;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.checkpoint.CheckpointStore;
@@ -56,7 +56,7 @@ class RelayTest {
 
     private final List<Worker> all = new ArrayList<>();
     private ValueCodec codec =
-            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forCluster(ClusterVersion.NEWEST);
+            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(FormatVersion.CURRENT);
 
     private final class Worker {
         final String id = "worker-" + all.size();
@@ -164,7 +164,7 @@ class RelayTest {
 
     @Test
     void aGraphOfTheLastReleaseUsesNoRelays() throws Exception {
-        codec = codec.forCluster(ClusterVersion.OLDEST);
+        codec = codec.forGraph(FormatVersion.OLDEST);
         assertThat(spread(6, ROOMY).sends()).isEqualTo(6);
     }
 

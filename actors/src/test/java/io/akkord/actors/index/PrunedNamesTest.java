@@ -26,7 +26,7 @@ import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.execution.checkpoint.CheckpointStore;
@@ -124,7 +124,7 @@ class PrunedNamesTest {
     @Test
     void aPrunedNameKeepsTheTaskThatALibraryHasSupersededSince() {
         Task<Long> former = Task.call(Ops::square, 2L);
-        Task<Long> present = Task.call(Ops::square, 3L).before(ClusterFeature.REVISED_LEARNERS, () -> former);
+        Task<Long> present = Task.call(Ops::square, 3L).before(GraphFeature.REVISED_LEARNERS, () -> former);
         session().compute("begun-before", former.withKey("model"));
 
         assertThatThrownBy(() -> session().compute("begun-before", present.withKey("model")))

@@ -91,7 +91,7 @@ class BoundValuesTest {
     }
 
     private static ValueCodec codec(AllowList allowed, Serializers serializers) {
-        return new ValueCodec(allowed, LOADER, loader -> Optional.of(serializers)).forCluster(4);
+        return new ValueCodec(allowed, LOADER, loader -> Optional.of(serializers)).forGraph(4);
     }
 
     @Test
@@ -187,7 +187,7 @@ class BoundValuesTest {
     void anOlderGraphKeepsItsBytes() {
         ValueCodec unbound = new ValueCodec(AllowList.everything(), LOADER, loader -> Optional.empty());
 
-        assertThat(CODEC.forCluster(3).encode(new Former("tea", 3)))
-                .isEqualTo(unbound.forCluster(3).encode(new Former("tea", 3)));
+        assertThat(CODEC.forGraph(3).encode(new Former("tea", 3)))
+                .isEqualTo(unbound.forGraph(3).encode(new Former("tea", 3)));
     }
 }

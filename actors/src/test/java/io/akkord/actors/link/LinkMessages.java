@@ -62,7 +62,7 @@ public final class LinkMessages {
                         OperationSpec.Kind.CALL, "a.B", "c", "(J)J", 6, bytes(1, 2), -7L, true, ints(1, 2))
                 .withProgram(new ProgramCode("ab", "", List.of(new ProgramCode.ClassVersion("a.B", -7))));
         return List.of(
-                new ToWorker.OpenGraph(3, Ordering.FIFO, 5, true, 0),
+                new ToWorker.OpenGraph(3, Ordering.FIFO, 5, true, 0, 0),
                 new ToWorker.DefineOperations(4, List.of(operation, OperationSpec.GATHERING)),
                 new ToWorker.DefineOptions(5, List.of(options, TaskOptions.DEFAULT)),
                 new ToWorker.DefineWorkers(List.of(new WorkerAddress(1, "w-1", 9, "akka://a@h:1/w", "h", 2))),
@@ -86,7 +86,7 @@ public final class LinkMessages {
                 new ToWorker.Unwanted(7),
                 new ToWorker.ReportRetries(),
                 new ToWorker.OpenBranch(
-                        new ToWorker.OpenGraph(3, Ordering.FIFO, 5, false, 9), 11, TokenMarks.NONE.with(4, 11)),
+                        new ToWorker.OpenGraph(3, Ordering.FIFO, 5, false, 9, 0), 11, TokenMarks.NONE.with(4, 11)),
                 new ToWorker.RecordedDigests(ints(3, 9), ints(-5, 77)),
                 new ToWorker.Yield(3, new int[] {7, 9}, true),
                 new ToWorker.Retract(7),
@@ -101,7 +101,6 @@ public final class LinkMessages {
                 new ToWorker.DefineExchange(7, new int[] {1, 2}, new int[] {0, ToWorker.FROM_CHECKPOINT}, ints(0)),
                 new ToWorker.ForgetExchange(7),
                 new ToWorker.FetchInputs(ints(1, 5), ints(2, 2)),
-                new ToWorker.UseVersion(3, 1_700_000_000_000L),
                 new ToWorker.EarlierTries(
                         7,
                         2,
@@ -140,10 +139,13 @@ public final class LinkMessages {
                 new ToSupervisor.Submitted(new ToSupervisor.Called(new CallId(7, 1, 2, 0), 3, new byte[] {4})),
                 new ToSupervisor.Withdrawn(new ToSupervisor.Called(new CallId(7, 1, 2, 0), 3, new byte[] {4})),
                 new ToSupervisor.Limited(new ToSupervisor.Called(CallId.numbered(7, 3, 0), 3, new byte[] {4}), 15_000),
-                new ToSupervisor.Diverged(CallId.numbered(7, 3, 1), 3, List.of(CallId.numbered(7, 1, 0)), "returns", 0),
-                new ToSupervisor.Deviated(
-                        new ToSupervisor.Diverged(CallId.numbered(7, 3, 1), 3, List.of(), "throws", 0),
-                        Deviation.THROWS),
+                new ToSupervisor.Diverged(
+                        CallId.numbered(7, 3, 1),
+                        3,
+                        List.of(CallId.numbered(7, 1, 0)),
+                        "returns",
+                        0,
+                        Deviation.RETURNS),
                 new ToSupervisor.Exposed(7, 3, "state", new byte[] {10, 0}),
                 new ToSupervisor.AwaitsStore("it is read-only"),
                 new ToSupervisor.Backlog(

@@ -10,7 +10,7 @@ import akka.cluster.Valid;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.actors.node.Patience;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.protocol.GatewayCommand;
 import java.util.Map;
 import java.util.Optional;
@@ -86,6 +86,6 @@ class NamePlateTest {
     @Test
     void theProtocolIsTheClusterVersion() {
         assertThat(VersionAnnouncement.build(ConfigFactory.defaultReference()).protocol())
-                .isEqualTo(ClusterVersion.NEWEST);
+                .isEqualTo(FormatVersion.CURRENT);
     }
 }

@@ -42,7 +42,6 @@ import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.LeaseReply;
 import io.akkord.core.protocol.Recipient;
 import io.akkord.core.protocol.WorkerCommand;
-import io.akkord.core.quota.Share;
 import io.akkord.core.quota.Usage;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -150,7 +149,7 @@ public final class RemoteMessages {
 
     private static List<Object> ofRights(Function<String, ActorRef<?>> refs) {
         Pass pass = new Pass(Pass.Kind.TOKEN, "ada", "ada:00ff");
-        Usage usage = new Usage("g-1", "ada", 1L << 33, false, new Usage.Slots(8, new Share(5, 2), 3, true));
+        Usage usage = new Usage("g-1", "ada", 1L << 33, false);
         return List.of(
                 new GatewayCommand.Signed(
                         pass,
@@ -160,14 +159,13 @@ public final class RemoteMessages {
                 new AdminReply.Refused("ada may not"),
                 new CatalogueCommand.AdmitGraph(
                         "g-1", "ada", new Quota(8, 20, 1L << 33), recipient(refs, "supervisor")),
-                new CatalogueCommand.ReportUsage(usage, recipient(refs, "supervisor")),
+                new CatalogueCommand.ReportUsage(usage),
                 new CatalogueReply.Admission(Optional.of("too many")),
                 new CatalogueCommand.ClaimSlots(claim(), recipient(refs, "supervisor")),
                 new CatalogueCommand.QueueGraph(claim(), 9),
                 new CatalogueCommand.ReleaseSlots("g-1"),
                 new CatalogueReply.Allocated(new Allocation(
-                        3, 2, true, List.of(new SlotGrant(5, -7, shape())), "waits for a slot", true, false)),
-                new CatalogueReply.Granted(new Share(6, 4)));
+                        3, 2, true, List.of(new SlotGrant(5, -7, shape())), "waits for a slot", true, false)));
     }
 
     @SuppressWarnings("unchecked")
@@ -191,7 +189,6 @@ public final class RemoteMessages {
                         client),
                 new GraphCommand.ExtendGraph(4, 1, Long.MIN_VALUE, bytes(1), client),
                 new GraphCommand.SealGraph(5, client),
-                new GraphCommand.AcceptChanged("ada@büro", client),
                 new GraphCommand.ResolveDivergence(-7, GraphHandle.Resolution.SAME_CALL, "ada@büro", client),
                 new GraphCommand.RequestCancel("zu spät", client),
                 new GraphCommand.RetryGraph(3, "ada@büro", client),
@@ -242,11 +239,10 @@ public final class RemoteMessages {
                         client,
                         Optional.empty(),
                         Optional.of(Long.MIN_VALUE)),
-                new GraphCommand.SetScheduleWithPolicies(
+                new GraphCommand.SetSchedule(
                         "0 3 * * *", "Europe/Berlin", Schedule.Overlap.SKIP, 60_000, new byte[] {6, 0}, client),
                 new GraphCommand.TriggerRun(7, "ada", client),
                 new GraphCommand.BackfillRuns(7, 1_000, 2_000, "ada", client),
-                new GraphCommand.SetSchedule("0 3 * * *", "Europe/Berlin", new byte[] {6, 0}, client),
                 new GraphCommand.GetStored("model", client),
                 new GraphCommand.GetTask("blur#7", client),
                 new GraphCommand.GetTasks(3, client),

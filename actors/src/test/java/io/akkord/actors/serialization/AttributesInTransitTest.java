@@ -11,7 +11,7 @@ import io.akkord.api.Attributes;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.ListedGraph;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.message.ToWorker;
@@ -73,7 +73,7 @@ class AttributesInTransitTest {
     @Test
     void aWorkerGetsAllAttributesOfASubmission() {
         ProgramCode program =
-                new ProgramCode("", "", List.of(), Attributes.NONE.with(LATER, 7)).reading(ClusterVersion.NEWEST);
+                new ProgramCode("", "", List.of(), Attributes.NONE.with(LATER, 7)).reading(FormatVersion.CURRENT);
         CborMessageCodec<ToWorker> codec = new CborMessageCodec<>(ToWorker.class);
 
         ToWorker read = codec.decode(
@@ -92,8 +92,8 @@ class AttributesInTransitTest {
 
     @Test
     void aStatusThatIsAResultHasTheFormerBytesInAGraphOfVersionThree() {
-        ValueCodec former = new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forCluster(3);
-        ValueCodec present = former.forCluster(ClusterVersion.NEWEST);
+        ValueCodec former = new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(3);
+        ValueCodec present = former.forGraph(FormatVersion.CURRENT);
 
         assertThat(HexFormat.of().formatHex(former.encode(STATUS, "status")))
                 .isEqualTo("310019696f2e616b6b6f72642e6170692e47726170685374617475735593fdb9310015696f2e616b6b6f7264"

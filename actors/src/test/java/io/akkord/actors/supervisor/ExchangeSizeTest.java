@@ -7,8 +7,6 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Parts;
 import io.akkord.api.Task;
-import io.akkord.core.graph.ClusterVersion;
-import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.liveness.WorkerInfo;
@@ -62,8 +60,7 @@ class ExchangeSizeTest {
                 .mapToObj(each -> Task.call(ExchangeSizeTest::split, each))
                 .toList();
         ValueCodec codec = new ValueCodec(AllowList.everything(), ExchangeSizeTest.class.getClassLoader());
-        GraphCompiler compiler = new GraphCompiler(
-                new OperationEncoder(codec, ProgramCode.NONE, () -> ClusterVersion.NEWEST), GraphOptions.DEFAULT);
+        GraphCompiler compiler = new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT);
         return SegmentCodec.encode(compiler.extend(Map.of("all", Task.gather(Parts.exchange(producers, width)))));
     }
 

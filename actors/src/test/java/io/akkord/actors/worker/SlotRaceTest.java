@@ -93,7 +93,7 @@ class SlotRaceTest {
 
     private void open(Operation2<Integer, Integer, ?> operation) {
         say(
-                new ToWorker.OpenGraph(0, Ordering.FIFO, 1, true, 0),
+                new ToWorker.OpenGraph(0, Ordering.FIFO, 1, true, 0, 0),
                 new ToWorker.DefineOperations(
                         0, List.of(new OperationEncoder(CODEC).operation(operation, Task.Kind.CALL))),
                 new ToWorker.DefineOptions(0, List.of(TaskOptions.DEFAULT)));

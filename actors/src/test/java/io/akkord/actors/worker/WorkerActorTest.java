@@ -124,7 +124,7 @@ class WorkerActorTest {
         }
 
         Link open() {
-            return send(new ToWorker.OpenGraph(0, Ordering.FIFO, 1, false, 0));
+            return send(new ToWorker.OpenGraph(0, Ordering.FIFO, 1, false, 0, 0));
         }
     }
 
@@ -351,7 +351,7 @@ class WorkerActorTest {
         host.locked(() -> {
             arrive(
                     "meeting",
-                    new ToWorker.OpenGraph(0, Ordering.FIFO, 1, true, 0),
+                    new ToWorker.OpenGraph(0, Ordering.FIFO, 1, true, 0, 0),
                     define(WorkerActorTest::meet),
                     OPTIONS);
             for (int task = 0; task < 200; task++) {

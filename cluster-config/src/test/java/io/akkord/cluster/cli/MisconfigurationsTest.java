@@ -262,7 +262,6 @@ class MisconfigurationsTest {
     }
 
     private List<Mistake> ofSettings() {
-        String others = "--join=" + String.join(",", at(vacant.getLocalPort()), at(mute.getLocalPort()));
         return List.of(
                 setting("a unit of size", "--set=akkord.journal.min-free-space=256 Mb")
                         .says("Mb is not a unit", "MiB"),
@@ -270,13 +269,7 @@ class MisconfigurationsTest {
                 setting("a unit of time", "--set=akkord.worker.orphan-timeout=3 minuts")
                         .says("minuts is not a unit", "minutes"),
                 setting("an open brace", "--conf=" + path("open.conf"))
-                        .says("open.conf ends while a { is open", "add the }"),
-                ends(
-                                "a coordinator that is not in its list",
-                                "settings",
-                                ExitCode.USAGE,
-                                coordinator(plain.address().port(), "--profile=postgresql", others))
-                        .says("without this coordinator", "the same list"));
+                        .says("open.conf ends while a { is open", "add the }"));
     }
 
     private Mistake setting(String name, String option) {

@@ -133,7 +133,7 @@ public final class JournalLease implements AutoCloseable {
         LeaseRow own = rules.nextRenewal(gossip, SleeplessClock.nanoTime());
         hasRow = true;
         table.renew(own);
-        List<LeaseStep> steps = rules.renewed(table.rows(), true, SleeplessClock.nanoTime());
+        List<LeaseStep> steps = rules.renewed(table.rows(), SleeplessClock.nanoTime());
         servesUntilNanos = rules.servesUntilNanos();
         peers.afterRenewal();
         for (LeaseStep step : steps) {

@@ -1,6 +1,6 @@
 package io.akkord.persistence.leveldb;
 
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.store.JournalUnavailableException;
 import java.io.IOException;
@@ -151,7 +151,7 @@ public final class LevelDbPreflight {
             recoverMarks(
                     db, directory, LevelDbScan.names(db, unsynced::contains).keySet());
             if (!isCurrent) {
-                LOG.info("migrating the journal {} to version {}", directory, ClusterVersion.NEWEST);
+                LOG.info("migrating the journal {} to version {}", directory, FormatVersion.CURRENT);
                 LevelDbMigration.run(db, new LevelDbVersion(directory));
             }
         } catch (JournalUnavailableException e) {

@@ -1,6 +1,6 @@
 package io.akkord.persistence.leveldb;
 
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.execution.checkpoint.DurableFiles;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.store.JournalUnavailableException;
@@ -29,12 +29,12 @@ public record LevelDbVersion(Path journal) {
             return false;
         }
         int version = stored();
-        if (version > ClusterVersion.NEWEST) {
+        if (version > FormatVersion.CURRENT) {
             throw new JournalVersionException("the journal " + journal + " has version " + version
-                    + ", but this program supports " + ClusterVersion.NEWEST
+                    + ", but this program supports " + FormatVersion.CURRENT
                     + "; use an Akkord release at least as new as the one that wrote it");
         }
-        return version == ClusterVersion.NEWEST;
+        return version == FormatVersion.CURRENT;
     }
 
     /** @throws JournalUnavailableException if the version cannot be read, or is newer than this release */
@@ -61,7 +61,7 @@ public record LevelDbVersion(Path journal) {
 
     /** Stores the present version durably. The index of graphs must be complete and durable by then. */
     public void makeCurrent() {
-        byte[] text = (ClusterVersion.NEWEST + "\n").getBytes(StandardCharsets.US_ASCII);
+        byte[] text = (FormatVersion.CURRENT + "\n").getBytes(StandardCharsets.US_ASCII);
         try {
             Files.createDirectories(file().getParent());
             DurableFiles.write(file(), channel -> channel.write(ByteBuffer.wrap(text)));

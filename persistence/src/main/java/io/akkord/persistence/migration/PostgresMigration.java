@@ -1,6 +1,6 @@
 package io.akkord.persistence.migration;
 
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.database.Publications;
 import io.akkord.persistence.postgres.AddedTables;
 import io.akkord.persistence.postgres.IndexTables;
@@ -54,7 +54,7 @@ public final class PostgresMigration {
      * @throws JournalVersionException with the remedy, if a node of an earlier release runs or this user lacks a right
      */
     public static void run(PostgresAccess access) {
-        if (new PostgresSchema(access).version() == ClusterVersion.NEWEST) {
+        if (new PostgresSchema(access).version() == FormatVersion.CURRENT) {
             return;
         }
         try (Connection connection = access.connectPatiently("akkord migration")) {
@@ -69,15 +69,15 @@ public final class PostgresMigration {
         connection.setAutoCommit(false);
         tables.execute(connection, BEGIN);
         int version = schema.requireVersion(connection);
-        if (version == ClusterVersion.NEWEST) {
+        if (version == FormatVersion.CURRENT) {
             return;
         }
         new EarlierNodes(access, connection).requireStopped();
-        LOG.info("migrating the journal {} from version {} to {}", access, version, ClusterVersion.NEWEST);
+        LOG.info("migrating the journal {} from version {} to {}", access, version, FormatVersion.CURRENT);
         addTables();
         addFence();
         new StateTable(tables).build(connection);
-        tables.update(connection, "INSERT INTO %s.journal_schema VALUES (?)", ClusterVersion.NEWEST);
+        tables.update(connection, "INSERT INTO %s.journal_schema VALUES (?)", FormatVersion.CURRENT);
         connection.commit();
     }
 
@@ -109,7 +109,7 @@ public final class PostgresMigration {
         } catch (SQLException e) {
             rethrowUnlessForbidden(e);
             throw new JournalVersionException("the journal " + access + " must be migrated to version "
-                    + ClusterVersion.NEWEST
+                    + FormatVersion.CURRENT
                     + ", but this user may not alter its tables. While all nodes are stopped, their"
                     + " owner can run \"akkord journal create-schema\", or: " + ADD_FENCE.formatted(access.schema())
                     + ";");

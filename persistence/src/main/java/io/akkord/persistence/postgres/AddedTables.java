@@ -1,6 +1,6 @@
 package io.akkord.persistence.postgres;
 
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public record AddedTables(String schema) {
 
     /** Begins the column {@code process} in the lease rows of this version. */
-    public static final String LEASE_PREFIX = ClusterVersion.NEWEST + ":";
+    public static final String LEASE_PREFIX = FormatVersion.CURRENT + ":";
 
     /** The name of the constraint that admits only those rows. An older node shows it in its log. */
     public static final String FENCE_NAME = "needs_akkord_0_5_or_later";

@@ -1,6 +1,6 @@
 package io.akkord.persistence.postgres;
 
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.database.Publications;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.JournalVersionException;
@@ -59,7 +59,7 @@ public final class PostgresSchema {
         return script("journal.sql")
                 .replace("${added}", new AddedTables(access.schema()).sql())
                 .replace("${schema}", access.schema())
-                .replace("${version}", Integer.toString(ClusterVersion.NEWEST));
+                .replace("${version}", Integer.toString(FormatVersion.CURRENT));
     }
 
     static String script(String name) {
@@ -165,7 +165,7 @@ public final class PostgresSchema {
     public void requireTables(Connection connection) throws SQLException {
         List<String> unusable = new AddedTables(access.schema()).unusable(connection);
         if (!unusable.isEmpty()) {
-            throw new JournalVersionException("in the journal " + access.place() + ", version " + ClusterVersion.NEWEST
+            throw new JournalVersionException("in the journal " + access.place() + ", version " + FormatVersion.CURRENT
                     + " needs the tables " + unusable + ", which the user " + access.user()
                     + " may not create or write. The schema's owner can add them with \"akkord journal create-schema\", and then run: "
                     + PostgresProblems.grants(access));
@@ -179,10 +179,10 @@ public final class PostgresSchema {
                 ResultSet rows = statement.executeQuery("SELECT max(version) FROM " + table("journal_schema"))) {
             version = rows.next() ? rows.getInt(1) : 0;
         }
-        if (version > ClusterVersion.NEWEST) {
+        if (version > FormatVersion.CURRENT) {
             throw new JournalVersionException("the journal " + access.place()
                     + " cannot be used: its tables have version " + version + ", but this program supports "
-                    + ClusterVersion.NEWEST
+                    + FormatVersion.CURRENT
                     + "; use an Akkord release at least as new as the one that created them");
         }
         if (version < 1) {

@@ -1,7 +1,7 @@
 package io.akkord.persistence.results;
 
 import akka.actor.ClassicActorSystemProvider;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.rows.FileRows;
 import io.akkord.execution.rows.RowFolders;
@@ -108,7 +108,7 @@ public final class PostgresRows implements FileRows, RowFolders {
 
     /** A tool that reads a journal must not change it. */
     private boolean isMigrated() throws IOException {
-        return query("SELECT max(version) FROM %s.journal_schema", row -> row.getInt(1) == ClusterVersion.NEWEST)
+        return query("SELECT max(version) FROM %s.journal_schema", row -> row.getInt(1) == FormatVersion.CURRENT)
                 .getFirst();
     }
 

@@ -1,16 +1,16 @@
 package io.akkord.persistence.replay;
 
-import io.akkord.core.await.Given;
-import io.akkord.api.Schedule;
-import java.time.ZoneOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.api.Schedule;
+import io.akkord.core.await.Given;
 import io.akkord.core.message.Failure;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -57,28 +57,29 @@ class SnapshotGoldenTest {
                                 || fact instanceof GraphEvent.TaskFailed))
                 .map(fact -> version < 6 ? beforeVersionSix(fact) : fact)
                 .forEach(state::apply);
-laterFacts(version).forEach(state::apply);
-return state;
-}
+        laterFacts(version).forEach(state::apply);
+        return state;
+    }
 
-/** What each version from 8 on has added to the state. */
-private static List<GraphEvent> laterFacts(int version) {
-List<GraphEvent> facts = new ArrayList<>();
-if (version >= 8) {
-facts.add(new GraphEvent.SignalReceived(1, "go", Given.of(new byte[] {1}), 10));
-facts.add(new GraphEvent.ScheduleSet(new Schedule("@hourly", ZoneOffset.UTC), new byte[] {2}, 11));
-facts.add(new GraphEvent.RunDue(3_600_000));
-}
-if (version >= 9) {
-facts.add(new GraphEvent.TypedSignalReceived(new GraphEvent.SignalReceived(2, "stop", Given.of(new byte[] {3}), 12), List.of("java.lang.Long")));
-facts.add(new GraphEvent.ValueExposed("progress", new byte[] {4}));
-facts.add(new GraphEvent.GraphPaused("ada", "maintenance", 13_000));
-}
-if (version >= 10) {
-facts.add(new GraphEvent.SharingSet("reports", 2, 3, "ada", 14_000));
-}
-return facts;
-}
+    /** What each version from 8 on has added to the state. */
+    private static List<GraphEvent> laterFacts(int version) {
+        List<GraphEvent> facts = new ArrayList<>();
+        if (version >= 8) {
+            facts.add(new GraphEvent.SignalReceived(1, "go", Given.of(new byte[] {1}), 10));
+            facts.add(new GraphEvent.ScheduleSet(new Schedule("@hourly", ZoneOffset.UTC), new byte[] {2}, 11));
+            facts.add(new GraphEvent.RunDue(3_600_000));
+        }
+        if (version >= 9) {
+            facts.add(new GraphEvent.TypedSignalReceived(
+                    new GraphEvent.SignalReceived(2, "stop", Given.of(new byte[] {3}), 12), List.of("java.lang.Long")));
+            facts.add(new GraphEvent.ValueExposed("progress", new byte[] {4}));
+            facts.add(new GraphEvent.GraphPaused("ada", "maintenance", 13_000));
+        }
+        if (version >= 10) {
+            facts.add(new GraphEvent.SharingSet("reports", 2, 3, "ada", 14_000));
+        }
+        return facts;
+    }
 
     private static GraphEvent beforeVersionSix(GraphEvent fact) {
         if (fact instanceof GraphEvent.TaskFailed failed) {

@@ -31,7 +31,7 @@ public final class Cancellation {
      * }
      * }</pre>
      *
-     * <p>A shield corresponds to a detached cancellation scope in Temporal. 
+     * <p>A shield corresponds to a detached cancellation scope in Temporal.
      *
      * @throws IllegalStateException if the calling thread is not running a task
      */
@@ -42,7 +42,7 @@ public final class Cancellation {
     /**
      * Returns whether the running effect is no longer needed, because it was cancelled, has timed out or has lost a
      * race. Akkord does not interrupt such an effect, so a long one should ask regularly and then return or throw. The
-     * call is cheap and does not block. 
+     * call is cheap and does not block.
      *
      * @throws IllegalStateException if the calling thread is not running an {@linkplain Task#effect() effect}
      */

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * own, and no cancellation reaches it. It is retried until it succeeds, unless it has its own retry policy. If it fails
  * for good, the other undos still run, and the graph fails and gives no result, whatever the workflow catches.
  *
- * <p>Use a saga only in the thread of its workflow method. 
+ * <p>Use a saga only in the thread of its workflow method.
  */
 public final class Saga {
 

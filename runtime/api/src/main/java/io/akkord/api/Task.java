@@ -1,9 +1,9 @@
 package io.akkord.api;
 
 import io.akkord.api.internal.Choice;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.Declaration;
 import io.akkord.api.internal.FormerTask;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.Redaction;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
@@ -294,7 +294,7 @@ public final class Task<T> {
 
     /**
      * Returns a lazy task that runs the {@link Workflow} with this name. The calling program needs none of its classes. The
-     * task fails if no worker has such a workflow with this number of parameters. 
+     * task fails if no worker has such a workflow with this number of parameters.
      *
      * @param name the declared name of the workflow
      * @param arguments its arguments, which may be null. A string for a parameter of another type is read as JSON
@@ -1083,20 +1083,10 @@ public final class Task<T> {
     }
 
     /**
-     * Returns a copy that replaces the task which release 0.2 built for the same program.
-     *
-     * @deprecated Only Akkord's own libraries have former tasks, and they name the feature that replaced each one.
-     */
-    @Deprecated(since = "0.4")
-    public Task<T> superseding(Supplier<Task<T>> former) {
-        return before(ClusterFeature.CHECKED_REPLAY, former);
-    }
-
-    /**
-     * Returns a copy that is replaced by a former task in graphs whose cluster version lacks a feature. A task can have
+     * Returns a copy that is replaced by a former task in graphs whose version lacks a feature. A task can have
      * one such variant for each version. This method is intended for Akkord's own libraries.
      */
-    public Task<T> before(ClusterFeature feature, Supplier<Task<T>> former) {
+    public Task<T> before(GraphFeature feature, Supplier<Task<T>> former) {
         if (literal.isPresent() && former().isEmpty()) {
             throw new IllegalStateException("only a call can supersede another task");
         }

@@ -24,7 +24,7 @@ import java.util.Optional;
  * }</pre>
  *
  * <p>Only the first answer or rejection counts. It can have at most 32 KiB when encoded, and the graph keeps the latest
- * 1,000 answers, up to 1 MiB in all. 
+ * 1,000 answers, up to 1 MiB in all.
  *
  * @param <Q> the type of the request
  * @param id identifies the update within its graph

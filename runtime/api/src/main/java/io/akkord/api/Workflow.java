@@ -27,7 +27,7 @@ import java.lang.annotation.Target;
  * its cancellation.
  *
  * <p>Several methods of one class may share a name if they differ in their number of parameters. To add a parameter, keep
- * the previous method until its workflows have ended. 
+ * the previous method until its workflows have ended.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -39,7 +39,6 @@ class ExhaustiveTest {
 
         // Simulated operations are no lambdas, so they have no candidates for a successor.
         all.remove(ToSupervisor.Candidates.class);
-        
 
         assertThat(occurred).isEqualTo(all);
     }

@@ -69,8 +69,10 @@ class SoakTest {
                         // No simulated graph has further runs; LongLifeSweepsTest covers them.
                         .filter(type -> type != GraphEvent.RunBegan.class && type != GraphEvent.RunInherited.class)
                         .filter(type -> type != GraphEvent.RunRequested.class)
-                        // No simulated schedule has an old cluster or a clock that was ahead; see ScheduleRunsTest.
-                        .filter(type -> type != GraphEvent.RunDue.class && type != GraphEvent.ScheduleRewound.class)
+                        // No simulated schedule has a clock that was ahead; see ScheduleRunsTest.
+                        .filter(type -> type != GraphEvent.ScheduleRewound.class)
+                        // Only earlier releases have recorded these.
+                        .filter(type -> type != GraphEvent.RunDue.class && type != GraphEvent.SignalReceived.class)
                         .toList());
     }
 

@@ -87,7 +87,7 @@ public final class SharedStore {
         }
     }
 
-    /** Whether this is a coordinator whose database holds results, or will once the cluster's version is raised. */
+    /** Whether this is a coordinator whose database holds results. */
     boolean servesRows() {
         StoreDatabase database = place(plan).database();
         return plan.is(Role.COORDINATOR) && database != null && (database.isDefault() || database.wasUsed());

@@ -38,15 +38,7 @@ final class JoinList {
         return join;
     }
 
-    /** Until the cluster's version is raised, a coordinator that is not in the list would count a majority of too few. */
     List<HostPort> without(HostPort self) {
-        List<HostPort> others =
-                join.stream().filter(at -> !at.equals(self)).distinct().toList();
-        if (!join.isEmpty() && self.port() != 0 && !join.contains(self)) {
-            throw new SettingsException(said + ", without this coordinator, " + self
-                    + ": the others would not count it when they vote. Give each coordinator the same list of all of"
-                    + " them, written as their --host and --port are");
-        }
-        return others;
+        return join.stream().filter(at -> !at.equals(self)).distinct().toList();
     }
 }

@@ -14,5 +14,5 @@ import java.lang.annotation.Target;
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Added {
     /** The features without which the component is left out even if it is present, so that a stored graph keeps its content. */
-    ClusterFeature[] requires() default {};
+    GraphFeature[] requires() default {};
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param next another variant of the same task
  */
 public record FormerTask(
-        ClusterFeature before, Supplier<? extends Task<?>> builder, TaskOptions options, Optional<FormerTask> next) {
+        GraphFeature before, Supplier<? extends Task<?>> builder, TaskOptions options, Optional<FormerTask> next) {
 
     private Stream<FormerTask> variants() {
         return Stream.concat(Stream.of(this), next.stream().flatMap(FormerTask::variants));

@@ -22,8 +22,6 @@ public interface RuntimeSession {
     /** A session whose calls are not recorded as those of a task, and which keeps the task's slot while it waits. */
     Session unrecorded();
 
-
-
     /**
      * Returns a value that a replay of the session's task gets again. It reaches the journal with the task's next call. A replay also
      * gets an exception of the supplier again, unless that was a time-out or an I/O error. Collections use {@link Recorded}.
@@ -33,7 +31,7 @@ public interface RuntimeSession {
     }
 
     /**
-     * Whether this is the session of a task whose graph was submitted with {@link ClusterFeature#REPLAYABLE_COLLECTIONS}. The answer
+     * Whether this is the session of a task whose graph was submitted with {@link GraphFeature#REPLAYABLE_COLLECTIONS}. The answer
      * is the same in all tries, so a collection can choose its calls by it.
      */
     default boolean hasReplayableCollections() {

@@ -68,7 +68,7 @@ public final class Updates {
             throw new IllegalArgumentException(
                     "the id of an update must have 1 to " + MOST_ID_CHARACTERS + " characters");
         }
-        
+
         session.signal(graph, name, update, keyOf(id));
         return session.attach(graph)
                 .result(new Question(name, id).text())

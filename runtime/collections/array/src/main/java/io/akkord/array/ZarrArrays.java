@@ -1,7 +1,7 @@
 package io.akkord.array;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.Recorded;
 import io.akkord.array.expr.Lowering;
 import io.akkord.array.expr.Node;
@@ -136,7 +136,7 @@ public final class ZarrArrays {
                 .effect();
         return overwrites
                 ? saved
-                : saved.before(ClusterFeature.STAGED_PARTS, () -> saveInPlace(path, meta, version, chunks, tasks));
+                : saved.before(GraphFeature.STAGED_PARTS, () -> saveInPlace(path, meta, version, chunks, tasks));
     }
 
     /** Builds the tasks of release 0.3, which write the chunks in place. */

@@ -1,6 +1,5 @@
 package io.akkord.array;
 
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -197,19 +196,21 @@ class SavedOverTest {
 
     @Test
     void aStoredGraphOfAnEarlierReleaseStillReplaces() {
-ChunkedArrays arrays = ChunkedArrays.in(session);
-ChunkedArrays earlier = ChunkedArrays.in(new Version4Session());
-arrays.writeZarr(numbers(0), folder + "/zarr");
-arrays.writeNpyStack(numbers(0), folder + "/stack");
+        ChunkedArrays arrays = ChunkedArrays.in(session);
+        ChunkedArrays earlier = ChunkedArrays.in(new Version4Session());
+        arrays.writeZarr(numbers(0), folder + "/zarr");
+        arrays.writeNpyStack(numbers(0), folder + "/stack");
 
-earlier.writeZarr(numbers(50), folder + "/zarr");
-earlier.writeNpyStack(numbers(50), folder + "/stack");
+        earlier.writeZarr(numbers(50), folder + "/zarr");
+        earlier.writeNpyStack(numbers(50), folder + "/stack");
 
-assertThat(List.of(arrays.zarr(folder + "/zarr"), arrays.npyStack(folder + "/stack"))).allSatisfy(array -> assertThat(array.compute(session)).isEqualTo(numbers(50).compute(session)));
-}
+        assertThat(List.of(arrays.zarr(folder + "/zarr"), arrays.npyStack(folder + "/stack")))
+                .allSatisfy(array ->
+                        assertThat(array.compute(session)).isEqualTo(numbers(50).compute(session)));
+    }
 
-@Test
-void nothingRemainsOfAnArrayWithOtherAxesOrAttributes() throws IOException {
+    @Test
+    void nothingRemainsOfAnArrayWithOtherAxesOrAttributes() throws IOException {
         ChunkedArrays arrays = ChunkedArrays.in(session).overwriting();
         arrays.writeZarr(numbers(0), folder.toString(), 2);
         Files.writeString(folder.resolve(".zattrs"), "{\"scale_factor\": 0.01}");

@@ -1,7 +1,7 @@
 package io.akkord.bag;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.bag.file.InputListing;
 import io.akkord.bag.file.LineWriter;
 import io.akkord.storage.Compression;
@@ -65,7 +65,7 @@ public final class Output {
                 ? opened
                 : Task.combine(InputListing::requireUnchanged, opened, Task.literal(replaced))
                         .impure()
-                        .before(ClusterFeature.CHECKED_BAG_INPUTS, () -> opened);
+                        .before(GraphFeature.CHECKED_BAG_INPUTS, () -> opened);
     }
 
     <T> LineWriter<T> writer(int firstPartition, int partitions) {

@@ -128,7 +128,7 @@ class TextFilesTest extends InlineBags {
 
     @Test
     void utf8ThatWasAskedForIsStoredAsBeforeInGraphsOfOlderClusterVersions() {
-        ValueCodec codec = new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forCluster(3);
+        ValueCodec codec = new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(3);
 
         assertThat(codec.encode(TextLines.in(UTF_8))).isEqualTo(codec.encode(TextLines.DETECTED));
     }

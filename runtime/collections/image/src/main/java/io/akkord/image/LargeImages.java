@@ -1,7 +1,7 @@
 package io.akkord.image;
 
-import io.akkord.api.Operation3;
 import io.akkord.api.Operation2;
+import io.akkord.api.Operation3;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.os.LocalPath;
@@ -177,15 +177,15 @@ public final class LargeImages {
                 ? image.rechunk(TiffParts.SIDE, TiffParts.SIDE)
                 : image.rechunk(TiffParts.SIDE, TiffParts.SIDE, CHANNELS);
         List<Task<Block>> chunks = tiles.tasks();
-        Operation3<TiffParts, Integer, Block, Integer> write = overwrites ? TiffParts::writeReplacement : TiffParts::write;
-Operation2<TiffParts, List<Integer>, String> join = overwrites ? TiffParts::joinReplacement : TiffParts::join;
-List<Task<Integer>> written = new ArrayList<>();
+        Operation3<TiffParts, Integer, Block, Integer> write =
+                overwrites ? TiffParts::writeReplacement : TiffParts::write;
+        Operation2<TiffParts, List<Integer>, String> join = overwrites ? TiffParts::joinReplacement : TiffParts::join;
+        List<Task<Integer>> written = new ArrayList<>();
         for (int number = 0; number < chunks.size(); number++) {
             written.add(Task.combine(write, Task.literal(parts), Task.literal(number), chunks.get(number))
                     .effect());
         }
-        return Task.combine(join, Task.literal(parts), Task.gather(written))
-                .effect();
+        return Task.combine(join, Task.literal(parts), Task.gather(written)).effect();
     }
 
     private static void requireImage(Chunked image) {

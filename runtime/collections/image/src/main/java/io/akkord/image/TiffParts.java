@@ -33,20 +33,15 @@ import javax.imageio.stream.ImageOutputStream;
  * @param height the image height in pixels
  * @param channels 1 for grayscale or 3 for RGB
  */
-public record TiffParts(
-        String file,
-        int width,
-        int height,
-        int channels) {
+public record TiffParts(String file, int width, int height, int channels) {
 
     /** Rows and columns of a tile: a multiple of 16, as the format wants it. */
     static final int SIDE = 1024;
     /** Offsets have 32 bits; the last mebibytes are for what stands beside the samples. */
     static final long MOST_BYTES = (4L << 30) - (16 << 20);
 
-
     private boolean isTaken(Storage storage, boolean overwrites) throws IOException {
-return !overwrites && storage.find(file).isPresent();
+        return !overwrites && storage.find(file).isPresent();
     }
 
     private ImageException taken() {
@@ -94,15 +89,15 @@ return !overwrites && storage.find(file).isPresent();
 
     /** Writes one tile next to the output file and returns the checksum of its pixels. */
     public static int write(TiffParts parts, int number, Block block) {
-return write(parts, number, block, false);
-}
+        return write(parts, number, block, false);
+    }
 
-/** Like {@link #write}, for a file that may exist. */
-public static int writeReplacement(TiffParts parts, int number, Block block) {
-return write(parts, number, block, true);
-}
+    /** Like {@link #write}, for a file that may exist. */
+    public static int writeReplacement(TiffParts parts, int number, Block block) {
+        return write(parts, number, block, true);
+    }
 
-private static int write(TiffParts parts, int number, Block block, boolean overwrites) {
+    private static int write(TiffParts parts, int number, Block block, boolean overwrites) {
         byte[] samples = TileSteps.raster(block).pixels();
         try {
             Storage storage = Storage.guarded();
@@ -122,15 +117,15 @@ private static int write(TiffParts parts, int number, Block block, boolean overw
      * @param written the checksum that {@link #write} returned for each tile
      */
     public static String join(TiffParts parts, List<Integer> written) {
-return join(parts, written, false);
-}
+        return join(parts, written, false);
+    }
 
-/** Like {@link #join}, but also overwrites an existing file. */
-public static String joinReplacement(TiffParts parts, List<Integer> written) {
-return join(parts, written, true);
-}
+    /** Like {@link #join}, but also overwrites an existing file. */
+    public static String joinReplacement(TiffParts parts, List<Integer> written) {
+        return join(parts, written, true);
+    }
 
-private static String join(TiffParts parts, List<Integer> written, boolean overwrites) {
+    private static String join(TiffParts parts, List<Integer> written, boolean overwrites) {
         Storage storage = Storage.guarded();
         try {
             // The first part goes first: while it is there, all are.

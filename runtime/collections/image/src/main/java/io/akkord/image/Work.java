@@ -1,7 +1,7 @@
 package io.akkord.image;
 
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.image.raster.ImageStep;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ public record Work(
         List<ImageStep> steps,
         long mostPixels,
         OnDamage onDamage,
-        @Added(requires = ClusterFeature.IMAGE_VALUES) Optional<Boolean> keepsDepth) {
+        @Added(requires = GraphFeature.IMAGE_VALUES) Optional<Boolean> keepsDepth) {
 
     /** Creates a pipeline with an immutable copy of the steps. */
     public Work {

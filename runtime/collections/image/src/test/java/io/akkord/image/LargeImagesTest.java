@@ -1,6 +1,5 @@
 package io.akkord.image;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -226,17 +225,18 @@ class LargeImagesTest {
 
     @Test
     void aStoredGraphOfAnEarlierReleaseStillReplaces() {
-Path file = folder.resolve("scan.tif");
-Session earlier = new Version4Session();
-for (int side : new int[] {4, 6}) {
-earlier.compute(LargeImages.save(Create.full(Chunks.regular(new long[] {side, side}, side), DType.INT, 7), file));
-}
+        Path file = folder.resolve("scan.tif");
+        Session earlier = new Version4Session();
+        for (int side : new int[] {4, 6}) {
+            earlier.compute(LargeImages.save(
+                    Create.full(Chunks.regular(new long[] {side, side}, side), DType.INT, 7), file));
+        }
 
-assertThat(LargeImages.open(file, 64).shape()).containsExactly(6, 6);
-}
+        assertThat(LargeImages.open(file, 64).shape()).containsExactly(6, 6);
+    }
 
-@Test
-void partsOfAnotherImageAreNotMixedIn() throws IOException {
+    @Test
+    void partsOfAnotherImageAreNotMixedIn() throws IOException {
         TiffParts parts = new TiffParts(folder.resolve("scan.tif").toString(), 2048, 10, 1);
         List<Integer> written = writeParts(parts);
         TiffParts.write(parts, 1, block(TestImages.of(1024, 10, 1, 77)));

@@ -1,7 +1,7 @@
 package io.akkord.learn;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.convert.ImageFiles;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
@@ -110,11 +110,11 @@ public final class ImageData {
         boolean skips = onDamage.isPresent();
         if (network.isEmpty()) {
             return Task.call(ImageFiles::pixelsOf, pixels, batch, skips)
-                    .before(ClusterFeature.IMAGE_VALUES, () -> Task.call(ImageFiles::decode, pixels, batch, skips));
+                    .before(GraphFeature.IMAGE_VALUES, () -> Task.call(ImageFiles::decode, pixels, batch, skips));
         }
         return Task.combine(ImageFiles::embeddingsOf, network.get(), Task.literal(batch), Task.literal(skips))
                 .before(
-                        ClusterFeature.IMAGE_VALUES,
+                        GraphFeature.IMAGE_VALUES,
                         () -> Task.combine(ImageFiles::embed, network.get(), Task.literal(batch), Task.literal(skips)));
     }
 

@@ -3,7 +3,7 @@ package io.akkord.learn;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.Recorded;
 import io.akkord.array.Chunked;
 import io.akkord.array.Chunks;
@@ -243,7 +243,7 @@ public final class Inference {
                     Task.combine(ImagePredictions::ofFiles, Task.literal(rows), model, Task.literal(batch));
             partitions.add(
                     onDamage == OnDamage.FAIL
-                            ? task.before(ClusterFeature.IMAGE_VALUES, () -> withEightBits(rows.predicted(), batch))
+                            ? task.before(GraphFeature.IMAGE_VALUES, () -> withEightBits(rows.predicted(), batch))
                             : task);
         }
         return ImageTable.of(Tables.in(session), rows.columns(), partitions);

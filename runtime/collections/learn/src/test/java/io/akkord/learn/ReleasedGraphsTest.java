@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.GraphFeature;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.OperationEncoder;
@@ -74,13 +74,13 @@ class ReleasedGraphsTest {
     }
 
     private static String digest(Task<?> task) {
-        return digest(task, ClusterVersion.OLDEST);
+        return digest(task, FormatVersion.OLDEST);
     }
 
     private static String digest(Task<?> task, int version) {
         ValueCodec codec = new ValueCodec(AllowList.everything(), ReleasedGraphsTest.class.getClassLoader());
         return Long.toHexString(GraphCompiler.compile(
-                        Graph.of(task), GraphOptions.DEFAULT, new OperationEncoder(codec.forCluster(version)))
+                        Graph.of(task), GraphOptions.DEFAULT, new OperationEncoder(codec.forGraph(version)))
                 .digest());
     }
 
@@ -175,12 +175,12 @@ class ReleasedGraphsTest {
     @MethodSource("defaultsOfRelease02")
     void anOptionThatIsSetToAnOldDefaultTakesEffectExceptInOldGraphs(Learner unset, Learner set, int partitions) {
         Dataset data = oneHot(raw(TARGET, partitions), 300);
-        for (int version = ClusterVersion.OLDEST; version <= ClusterVersion.NEWEST; version++) {
-            boolean isOld = !ClusterFeature.EXPLICIT_OPTIONS.isIn(version);
+        for (int version = FormatVersion.OLDEST; version <= FormatVersion.CURRENT; version++) {
+            boolean isOld = !GraphFeature.EXPLICIT_OPTIONS.isIn(version);
             assertThat(digest(set.fit(data), version).equals(digest(unset.fit(data), version)))
                     .as("equal graphs in version %d", version)
                     .isEqualTo(isOld);
-            ValueCodec codec = new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forCluster(version);
+            ValueCodec codec = new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(version);
             assertThat(codec.decode(codec.encode(set))).isEqualTo(isOld ? unset : set);
         }
     }

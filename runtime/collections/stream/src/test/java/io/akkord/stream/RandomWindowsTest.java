@@ -86,7 +86,10 @@ public class RandomWindowsTest extends StreamFixture {
         streams.attach("mixed").await();
 
         timed(model.fill(feed, former, 60), model.windows())
-                .start("mixed", sink, options.withParallelism(random.nextInt(1, 4)).untilEnd())
+                .start(
+                        "mixed",
+                        sink,
+                        options.withParallelism(random.nextInt(1, 4)).untilEnd())
                 .await();
 
         assertThat(WindowModel.byWindow(sink.records())).isEqualTo(WindowModel.byWindow(model.results()));

@@ -27,7 +27,7 @@ public enum Action {
     DECLARE_LOST(Right.SUBMITTER, "declare the loss of results of"),
     DELETE(Right.SUBMITTER, "delete"),
     DRAIN(Right.OPERATOR, "drain"),
-    UPGRADE(Right.OPERATOR, "upgrade"),
+
     ACT_AS_NODE(Right.OPERATOR, "act as a node toward");
 
     private final Right needs;

@@ -254,14 +254,13 @@ public final class WaitTable {
         }
     }
 
-
     private LongStream unreadArrivals() {
         return signals.values().stream().flatMap(List::stream).mapToLong(Value::arrival);
     }
 
     /** The signal that a task {@linkplain #holdsSignal holds} is the oldest of its name again. */
     public void returnSignal(int task) {
-Value value = Objects.requireNonNull(taken.remove(task));
+        Value value = Objects.requireNonNull(taken.remove(task));
         List<Value> kept = keptAs(((Awaited.Signal) awaited(task)).name());
         // It may overtake an older signal of another type.
         long arrival = kept.isEmpty()
@@ -334,8 +333,8 @@ Value value = Objects.requireNonNull(taken.remove(task));
                 .sorted()
                 .toArray();
         out.unsigned(taken.size());
-        taken.forEach((task, value) ->
-                write(out.unsigned(task), holdsSignal(task) ? ranked(value, order) : value.at(0)));
+        taken.forEach(
+                (task, value) -> write(out.unsigned(task), holdsSignal(task) ? ranked(value, order) : value.at(0)));
         out.unsigned(untaken);
         // Older formats store the order of arrival only as the order of this list.
         signals.entrySet().stream()
@@ -368,7 +367,7 @@ Value value = Objects.requireNonNull(taken.remove(task));
                 throw new IllegalArgumentException("a value is held by task " + task + " of " + graph.taskCount());
             }
             Value value = read(in, format);
-taken.put(task, format == Format.WITH_RUNS ? value : value.at(FIRST_HELD + task));
+            taken.put(task, format == Format.WITH_RUNS ? value : value.at(FIRST_HELD + task));
         }
         for (int n = in.unsignedInt(); n > 0; n--) {
             keptAs(in.text()).add(read(in, format));

@@ -14,7 +14,7 @@ import java.util.Optional;
  * that has stopped comes back, and it has ended graphs pruned according to the retention policy.
  */
 public final class Catalogue {
-    /** The number of graphs that are pruned together if the journal has an index. */
+    /** The number of graphs that are pruned together . */
     public static final int PRUNING_BATCH = 256;
 
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -29,7 +29,7 @@ public final class Catalogue {
     private final SlotAllocation slots;
     private final CataloguePruning pruning;
     private final NameExpiry names;
-    private GraphRegister register;
+    private final GraphRegister register;
     private Optional<CatalogueReply> refusal = Optional.empty();
 
     /** @param state the result of replaying the catalogue's history */
@@ -44,20 +44,19 @@ public final class Catalogue {
         this.slots = new SlotAllocation(timers, host, waker);
         this.pruning = new CataloguePruning(host, retention);
         this.names = new NameExpiry(host, retention);
-        this.register = new UnindexedRegister(state, writer, timers);
+        this.register = new GraphRegister(state, writer, quotas, timers, host);
         timers.after(TICK, this::tick);
     }
 
     /**
-     * Takes the graphs from the journal's index, and relies on the index from now on. A running catalogue must be
-     * {@linkplain #flush flushed} before the index is read.
+     * Takes the graphs from the journal's index. This comes before {@link #start}, unless the catalogue is damaged.
      *
      * @param ended in the order in which they ended
      */
     public void load(List<String> open, Map<String, CatalogueState.Closed> ended) {
         boolean hasRecordedGraphs = state.size() > 0;
         state.take(open, ended);
-        register = new IndexedRegister(state, writer, quotas, timers, host);
+
         if (!state.isIndexed()) {
             writer.switchToIndex(timers.wallMillis(), hasRecordedGraphs);
         }
@@ -113,7 +112,8 @@ public final class Catalogue {
 
     private void enter(CatalogueCommand.EnterGraph enter) {
         waker.awake(enter.graph());
-        register.open(enter.graph(), () -> enter.replyTo().tell(new CatalogueReply.Entered(enter.graph())));
+        register.open(enter.graph());
+        enter.replyTo().tell(new CatalogueReply.Entered(enter.graph()));
     }
 
     private void leave(CatalogueCommand.LeaveGraph leave) {
@@ -124,7 +124,7 @@ public final class Catalogue {
                 && !state.closed().containsKey(leave.graph())) {
             // A supervisor has crashed after the graph's end without ever having entered it, and it must still be
             // pruned.
-            register.open(leave.graph(), () -> {});
+            register.open(leave.graph());
         }
         if (isOpen(leave.graph())) {
             waker.stopped(leave.graph());
@@ -164,15 +164,13 @@ public final class Catalogue {
         timers.after(TICK, this::tick);
         quotas.eachSecond();
         slots.eachSecond();
-        if (state.isIndexed()
-                && retention.keepsEveryHistory()
-                && state.closed().size() > 2 * CatalogueWriter.CLOSED_KEPT) {
+        if (retention.keepsEveryHistory() && state.closed().size() > 2 * CatalogueWriter.CLOSED_KEPT) {
             state.trim(CatalogueWriter.CLOSED_KEPT);
         }
         register.tick(() -> {
             host.onTick(state.open().size(), quotas.useByOwner(slots::usedBy));
             waker.eachSecond();
-            names.eachSecond(timers.wallMillis(), state.isIndexed());
+            names.eachSecond(timers.wallMillis());
             if (refusal.isEmpty()) {
                 pruning.eachSecond(state, timers.wallMillis());
             }

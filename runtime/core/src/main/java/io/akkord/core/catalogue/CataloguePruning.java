@@ -17,12 +17,10 @@ import java.util.Set;
 
 /**
  * Asks the ended graphs that have expired to delete themselves, and asks again if one does not answer. The rate grows with the
- * backlog, which therefore stays bounded. With an index, many graphs are asked at once and share their writes. Without one, only two
- * are, because their writes delay the running graphs.
+ * backlog, which therefore stays bounded. Many graphs are asked at once, and share their writes.
  */
 final class CataloguePruning {
 
-    private static final int AT_A_TIME = 2;
     private static final int LEAST_A_SECOND = 64;
     /** The rate rises above the minimum if the backlog would otherwise take longer than this. */
     private static final int SECONDS_FOR_ALL = 16;
@@ -44,7 +42,6 @@ final class CataloguePruning {
 
     private int allowance;
     private int unanswered;
-    private int atATime = AT_A_TIME;
 
     private Runnable whenDone = () -> {};
 
@@ -109,14 +106,14 @@ final class CataloguePruning {
                 .filter(graph -> !staying.contains(graph) && !told.containsKey(graph))
                 .forEach(due::add);
         looked = seconds;
-        atATime = state.isIndexed() ? Catalogue.PRUNING_BATCH : AT_A_TIME;
+
         allowance = Math.max(LEAST_A_SECOND, due.size() / SECONDS_FOR_ALL);
         unanswered = 0;
         tellNext();
     }
 
     private void tellNext() {
-        while (!due.isEmpty() && allowance > 0 && unanswered < atATime) {
+        while (!due.isEmpty() && allowance > 0 && unanswered < Catalogue.PRUNING_BATCH) {
             String graph = due.remove();
             told.put(graph, seconds);
             allowance--;

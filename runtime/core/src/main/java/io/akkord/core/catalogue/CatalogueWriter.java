@@ -9,10 +9,8 @@ final class CatalogueWriter {
     /** The number of ended graphs that are remembered if no history is ever pruned. */
     static final int CLOSED_KEPT = 1000;
 
-    private static final int EVENTS_UNTIL_COMPACTION = 1000;
-
-    /** An indexed catalogue writes rarely, so each of its events keeps a whole page of a database index from being reused. */
-    private static final int INDEXED_EVENTS_UNTIL_COMPACTION = 100;
+    /** A catalogue writes rarely, so each of its events keeps a whole page of a database index from being reused. */
+    private static final int EVENTS_UNTIL_COMPACTION = 100;
 
     /** Replaying one event takes about as long as reading this many graphs of a compacted history. */
     private static final int GRAPHS_PER_EVENT = 16;
@@ -55,9 +53,7 @@ final class CatalogueWriter {
     }
 
     private int eventsUntilCompaction() {
-        return Math.max(
-                state.isIndexed() ? INDEXED_EVENTS_UNTIL_COMPACTION : EVENTS_UNTIL_COMPACTION,
-                state.size() / GRAPHS_PER_EVENT);
+        return Math.max(EVENTS_UNTIL_COMPACTION, state.size() / GRAPHS_PER_EVENT);
     }
 
     private void compact(Runnable then) {

@@ -26,10 +26,9 @@ final class NameExpiry {
         this.retention = retention;
     }
 
-    /** @param isIndexed whether every coordinator can do without tombstones */
-    void eachSecond(long nowMillis, boolean isIndexed) {
+    void eachSecond(long nowMillis) {
         long lifetime = Math.max(LEAST_TOMBSTONE_MILLIS, retention.keepNamedMillis());
-        if (isIndexed && seconds % (lifetime / SEARCHES / 1000) == SECONDS_BETWEEN_SWEEPS / 2) {
+        if (seconds % (lifetime / SEARCHES / 1000) == SECONDS_BETWEEN_SWEEPS / 2) {
             host.expireTombstones(nowMillis - lifetime);
         }
         if (seconds++ % SECONDS_BETWEEN_SWEEPS == 0 && !isSweeping) {

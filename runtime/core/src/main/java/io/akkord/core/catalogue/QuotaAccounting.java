@@ -1,6 +1,5 @@
 package io.akkord.core.catalogue;
 
-import java.util.function.ToIntFunction;
 import io.akkord.core.catalogue.CatalogueState.Charge;
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.CatalogueReply;
@@ -10,6 +9,7 @@ import io.akkord.core.time.Timers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /**
  * Keeps the catalogue's {@link Accounts}, by which the quotas of owners are checked. A graph is charged in the journal
@@ -45,12 +45,12 @@ final class QuotaAccounting {
             unrecorded.put(usage.graph(), charge);
             accounts.keep(usage.graph(), usage.owner(), usage.storedBytes(), !usage.ended());
         }
-        
+
         accounts.report(usage, now());
     }
 
     Map<String, Accounts.Use> useByOwner(ToIntFunction<String> slots) {
-return accounts.useByOwner(slots);
+        return accounts.useByOwner(slots);
     }
 
     void closed(String graph) {
@@ -77,7 +77,6 @@ return accounts.useByOwner(slots);
         unrecorded.clear();
         return events;
     }
-
 
     private long now() {
         return timers.nanos() / 1_000_000;

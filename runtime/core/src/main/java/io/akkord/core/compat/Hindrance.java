@@ -59,7 +59,4 @@ public record Hindrance(String whyNotSent, Attributes attributes) {
                         whyNotSent.substring(0, at),
                         attributes.with(AttributeKeys.TRACE_CONTEXT, whyNotSent.substring(at + TRACE.length())));
     }
-
-
-
 }

@@ -40,5 +40,4 @@ public final class MessageAttributes {
             return Optional.empty();
         }
     }
-
 }

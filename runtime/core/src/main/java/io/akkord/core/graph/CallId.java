@@ -1,6 +1,5 @@
 package io.akkord.core.graph;
 
-
 /**
  * Names a call that a body has made to its own graph. A call is {@linkplain #numbered numbered} by the attempt that made it
  * first, and a replay finds it again by its stored tasks. In release 0.2 it was named by its

@@ -1,6 +1,5 @@
 package io.akkord.core.graph;
 
-
 /**
  * The layout of an operation's fingerprint : a tag, a hash of the operation's own
  * instructions, and a hash of all that these reach in its class. An older fingerprint is a hash of the whole class file.

@@ -1,7 +1,7 @@
 package io.akkord.core.graph;
 
 import io.akkord.api.TaskOptions;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.Redaction;
 import io.akkord.core.collection.IntColumn;
 import io.akkord.core.collection.IntMap;
@@ -288,9 +288,7 @@ public final class CompiledGraph {
      * otherwise their replays would diverge.
      */
     public String keyInFailure(int task) {
-        return hasKey(task) || ClusterFeature.READABLE_KEYS.isIn(program().readableVersion())
-                ? key(task)
-                : formerKey(task);
+        return hasKey(task) || GraphFeature.READABLE_KEYS.isIn(program().graphVersion()) ? key(task) : formerKey(task);
     }
 
     private String formerKey(int task) {

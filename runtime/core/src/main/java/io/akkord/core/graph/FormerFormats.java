@@ -17,7 +17,6 @@ public final class FormerFormats {
      */
     public record Program(String hash, String hindrance, List<ClassVersion> classes) {
 
-
         public ProgramCode current() {
             Hindrance parsed = Hindrance.parse(hindrance);
             List<ClassVersion> named =
@@ -26,7 +25,7 @@ public final class FormerFormats {
                     .filter(each -> each.name().isEmpty())
                     .mapToInt(each -> (int) each.fingerprint())
                     .findFirst()
-                    .orElse(ClusterVersion.OLDEST);
+                    .orElse(FormatVersion.OLDEST);
             return new ProgramCode(hash, parsed.whyNotSent(), named, parsed.attributes()).reading(version);
         }
     }
@@ -44,5 +43,4 @@ public final class FormerFormats {
                 .map(Instant::toEpochMilli)
                 .orElse(0L);
     }
-
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * References to instances, such as Spring beans, among the captured arguments of an operation. An instance is not sent: the
- * worker that runs the task uses its own one of that name. 
+ * worker that runs the task uses its own one of that name.
  */
 public final class InstanceReferences {
     /** The fingerprint that a worker reports for an operation if it lacks one of its instances. */

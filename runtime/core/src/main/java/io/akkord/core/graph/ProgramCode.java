@@ -34,8 +34,8 @@ public record ProgramCode(String hash, String whyNotSent, List<ClassVersion> cla
         whyNotSent = UnicodeText.replaceLoneSurrogates(whyNotSent);
         classes = List.copyOf(classes);
         // Whoever decodes a program is told of a malformed version, instead of whoever runs it.
-        if (attributes.get(AttributeKeys.READER_VERSION).orElse(ClusterVersion.OLDEST) < ClusterVersion.OLDEST) {
-            throw new IllegalArgumentException("a program names a reader's version below " + ClusterVersion.OLDEST);
+        if (attributes.get(AttributeKeys.READER_VERSION).orElse(FormatVersion.OLDEST) < FormatVersion.OLDEST) {
+            throw new IllegalArgumentException("a program names a reader's version below " + FormatVersion.OLDEST);
         }
     }
 
@@ -48,14 +48,14 @@ public record ProgramCode(String hash, String whyNotSent, List<ClassVersion> cla
     }
 
     /**
-     * The same program in a graph of this {@link ClusterVersion}, which selects the formats of its results and failures.
+     * The same program in a graph of this {@link FormatVersion}, which selects the formats of its results and failures.
      */
     public ProgramCode reading(int version) {
-        if (version == readableVersion()) {
+        if (version == graphVersion()) {
             return this;
         }
         return with(
-                version > ClusterVersion.OLDEST
+                version > FormatVersion.OLDEST
                         ? attributes.with(AttributeKeys.READER_VERSION, version)
                         : attributes.without(AttributeKeys.READER_VERSION));
     }
@@ -70,10 +70,9 @@ public record ProgramCode(String hash, String whyNotSent, List<ClassVersion> cla
     }
 
     /** See {@link #reading}. */
-    public int readableVersion() {
-        return attributes.get(AttributeKeys.READER_VERSION).orElse(ClusterVersion.OLDEST);
+    public int graphVersion() {
+        return attributes.get(AttributeKeys.READER_VERSION).orElse(FormatVersion.OLDEST);
     }
-
 
     public ProgramCode from(Provenance client) {
         return with(attributes.with(AttributeKeys.OWNER, client.owner()).with(AttributeKeys.PROGRAM, client.program()));

@@ -86,7 +86,7 @@ public final class SegmentCodec {
         if (row.kind() == OperationSpec.Kind.AWAIT) {
             return WITHOUT_MERGED;
         }
-        
+
         return row.kind() == OperationSpec.Kind.GROW ? WITHOUT_PROGRAM_AND_TYPES : WITHOUT_EFFECTS;
     }
 

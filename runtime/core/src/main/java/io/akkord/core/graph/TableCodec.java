@@ -37,8 +37,7 @@ public final class TableCodec {
     private TableCodec() {}
 
     public static void write(PackedWriter out, OperationSpec spec) {
-        out.unsigned(spec.kind().ordinal()
-                        | (spec.namesProgram() ? WITH_PROGRAM | WITH_ATTRIBUTES : 0))
+        out.unsigned(spec.kind().ordinal() | (spec.namesProgram() ? WITH_PROGRAM | WITH_ATTRIBUTES : 0))
                 .text(spec.className())
                 .text(spec.methodName())
                 .text(spec.signature())
@@ -70,7 +69,6 @@ public final class TableCodec {
                 in.ints(),
                 kind == number ? ProgramCode.NONE : ProgramCode.read(in, (number & WITH_ATTRIBUTES) != 0));
     }
-
 
     public static void write(PackedWriter out, TaskOptions options) {
         RetryPolicy retry = options.retry();

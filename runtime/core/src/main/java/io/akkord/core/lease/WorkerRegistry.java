@@ -12,7 +12,6 @@ import io.akkord.core.protocol.LeaseReply;
 import io.akkord.core.protocol.Recipient;
 import io.akkord.core.time.Timers;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,10 +42,8 @@ public final class WorkerRegistry {
             return false;
         }
 
-        /** Returns the worker as it is to be listed, or nothing if its release is too old. */
-        default Optional<WorkerInfo> admit(DirectoryCommand.Register request) {
-            return Optional.of(request.worker());
-        }
+        /** The worker is about to get a lease. */
+        default void admit(DirectoryCommand.Register request) {}
 
         /** A worker that refuses connections is not merely slow. */
         default boolean isRefusedBy(WorkerInfo worker) {
@@ -75,7 +72,6 @@ public final class WorkerRegistry {
     private final DeathRegister deaths;
     private final StuckRegister stuck = new StuckRegister();
     private final LeaveRequests leaveRequests = new LeaveRequests();
-    private final Set<String> refused = new HashSet<>();
     private Timers.Timer nextTick = Timers.Timer.NONE;
     private long version;
     private long lastRegistration;
@@ -143,15 +139,8 @@ public final class WorkerRegistry {
     /** A worker that addresses an earlier coordinator must join the cluster again first, which may take longer than a lease. */
     private void register(DirectoryCommand.Register request) {
         if (request.coordinatorUid() == settings.uid() && !port.ignores(request.replyTo())) {
-            port.admit(request)
-                    .ifPresentOrElse(worker -> grant(worker, request.replyTo()), () -> refuse(request.worker()));
-        }
-    }
-
-    private void refuse(WorkerInfo worker) {
-        if (refused.add(worker.workerId())) {
-            port.warn("worker " + worker.node()
-                    + " is refused: the cluster's version is too new for its release; upgrade it");
+            port.admit(request);
+            grant(request.worker(), request.replyTo());
         }
     }
 

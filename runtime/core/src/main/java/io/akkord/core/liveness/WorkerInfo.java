@@ -2,8 +2,6 @@ package io.akkord.core.liveness;
 
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * A registered worker.
@@ -34,22 +32,6 @@ public record WorkerInfo(
         int transferPort) {
     /** A worker with this resource runs every task, whatever node, role or resources the task asks for. */
     public static final String UNRESTRICTED = "akkord:unrestricted";
-
-    public WorkerInfo withoutRoles(Predicate<String> dropped) {
-        Set<String> others = roles.stream().filter(dropped.negate()).collect(Collectors.toUnmodifiableSet());
-        return new WorkerInfo(
-                workerId,
-                registration,
-                incarnation,
-                node,
-                others,
-                slots,
-                resources,
-                memoryBytes,
-                path,
-                transferHost,
-                transferPort);
-    }
 
     public WorkerInfo withRegistration(long number) {
         return new WorkerInfo(

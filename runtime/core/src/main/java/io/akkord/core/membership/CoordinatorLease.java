@@ -73,9 +73,8 @@ public final class CoordinatorLease {
      * Decides after a committed renewal. Once a step has changed a row, the remaining steps may be skipped.
      *
      * @param rows all rows as read after the renewal, in the order of their admission
-     * @param isEnforced false while coordinators of older releases may run, which have no rows and remove members by their vote
      */
-    public List<LeaseStep> renewed(List<LeaseRow> rows, boolean isEnforced, long nanos) {
+    public List<LeaseStep> renewed(List<LeaseRow> rows, long nanos) {
         if (nanos - contactNanos > leaseNanos / 2) {
             failed();
         }
@@ -86,12 +85,12 @@ public final class CoordinatorLease {
 
         List<LeaseStep> steps = new ArrayList<>();
         if (others.size() < admitted.size()) {
-            steps.addAll(asHolder(admitted, isEnforced));
-        } else if (isAdmitted && (isEnforced || !gossip.isMember())) {
+            steps.addAll(asHolder(admitted));
+        } else if (isAdmitted) {
             steps.add(resign(EXPIRED));
         } else {
             isAdmitted = false;
-            steps.addAll(asCandidate(isEnforced));
+            steps.addAll(asCandidate());
         }
         rows.stream()
                 .filter(row -> !hasResigned && !isOwn(row) && ages.isExpired(row, sentNanos))
@@ -100,7 +99,7 @@ public final class CoordinatorLease {
     }
 
     /** Rows that are never renewed may be a copy of those of a running cluster, which must not be joined. */
-    private List<LeaseStep> asCandidate(boolean isEnforced) {
+    private List<LeaseStep> asCandidate() {
         if (others.isEmpty()) {
             return List.of(new LeaseStep.Found());
         }
@@ -115,19 +114,18 @@ public final class CoordinatorLease {
         if (others.stream().anyMatch(row -> gossip.reaches(row.id()))) {
             return List.of(new LeaseStep.Enter(cluster, List.of()));
         }
-        boolean isHopeless =
-                isEnforced && wait.areAlive() && ++foreignRenewals > 2 * LEASES_TO_JOIN * RENEWALS_PER_LEASE;
+        boolean isHopeless = wait.areAlive() && ++foreignRenewals > 2 * LEASES_TO_JOIN * RENEWALS_PER_LEASE;
         return List.of(isHopeless ? resign("it has joined another cluster than the one that uses its journal") : wait);
     }
 
-    private List<LeaseStep> asHolder(List<LeaseRow> admitted, boolean isEnforced) {
+    private List<LeaseStep> asHolder(List<LeaseRow> admitted) {
         boolean isNew = !isAdmitted;
         isAdmitted = true;
         servesUntilNanos = sentNanos + leaseNanos - leaseNanos / RENEWALS_PER_LEASE;
         if (isNew) {
             admittedNanos = sentNanos;
         }
-        if (isNew || !isEnforced || !gossip.isMember() || survivesPartition(admitted)) {
+        if (isNew || !gossip.isMember() || survivesPartition(admitted)) {
             keptNanos = sentNanos;
         }
         if (!gossip.isMember()) {
@@ -137,7 +135,7 @@ public final class CoordinatorLease {
             return List.of(
                     resign("it cannot reach all other coordinators, and a larger or older group of them continues"));
         }
-        return isEnforced ? downMembersWithoutRows() : List.of();
+        return downMembersWithoutRows();
     }
 
     /** A join that has begun cannot be taken back, so only a new incarnation may found a cluster. */

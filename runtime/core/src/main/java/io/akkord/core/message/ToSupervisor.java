@@ -31,7 +31,6 @@ public sealed interface ToSupervisor
                 ToSupervisor.RetryWanted,
                 ToSupervisor.Exposed,
                 ToSupervisor.AwaitsStore,
-                
                 ToSupervisor.Candidates,
                 ToSupervisor.Backlog,
                 ToSupervisor.Yielded {
@@ -155,7 +154,6 @@ public sealed interface ToSupervisor
 
     /** Why the worker is repeating an access to the checkpoint store. The reason is empty once the wait is over. */
     record AwaitsStore(String reason) implements ToSupervisor {}
-
 
     /** The possible successors of a lambda that the last {@link OperationsChanged} has reported and that this worker lacks. */
     record Candidates(int operation, List<LambdaCandidate> lambdas) implements ToSupervisor {}

@@ -32,7 +32,6 @@ public sealed interface ToWorker
                 ToWorker.Recorded,
                 ToWorker.CloseGraph,
                 ToWorker.Answer,
-                
                 ToWorker.EarlierTries,
                 ToWorker.Recall,
                 ToWorker.DefineExchange,
@@ -75,7 +74,8 @@ public sealed interface ToWorker
      * @param life as in {@link io.akkord.core.graph.GraphIncarnation}
      * @param submittedMillis when the graph was submitted, which is the age of its tasks in the line of a limit
      */
-    record OpenGraph(int yourNumber, Ordering ordering, int weight, boolean anew, long life, long submittedMillis) implements ToWorker {}
+    record OpenGraph(int yourNumber, Ordering ordering, int weight, boolean anew, long life, long submittedMillis)
+            implements ToWorker {}
 
     /** Rows of the operation table. */
     record DefineOperations(int first, List<OperationSpec> operations) implements ToWorker {}
@@ -162,7 +162,6 @@ public sealed interface ToWorker
             return new Answer(call, -1, FROM_JOURNAL, Optional.of(failure));
         }
     }
-
 
     /**
      * What earlier tries of a task have left in the journal. It precedes the task's dispatch, unless there is nothing.

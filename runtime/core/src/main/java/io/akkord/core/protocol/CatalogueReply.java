@@ -16,7 +16,6 @@ public sealed interface CatalogueReply {
     /** @param refusal empty if the quota has room for the graph, which counts from now on */
     record Admission(Optional<String> refusal) implements CatalogueReply {}
 
-
     record Allocated(Allocation allocation) implements CatalogueReply {}
 
     /** Ids of the open graphs, and of the last that were closed. */

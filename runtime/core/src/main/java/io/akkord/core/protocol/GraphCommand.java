@@ -4,7 +4,6 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Schedule;
 import io.akkord.api.Sharing;
-import io.akkord.api.internal.Added;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,8 +57,8 @@ public sealed interface GraphCommand {
             long life,
             byte[] lastPart,
             Recipient<ClientReply> replyTo,
-            @Added Optional<String> inheritedPool,
-            @Added Optional<Long> timeline)
+            Optional<String> inheritedPool,
+            Optional<Long> timeline)
             implements GraphCommand, Relayable {
         public SubmitGraph(
                 int parts,
@@ -94,7 +93,6 @@ public sealed interface GraphCommand {
 
     /** From a client: end the graph. Answer when the journal holds it. */
     record CancelGraph(String reason, Recipient<ClientReply> replyTo) implements GraphCommand, OfClient {}
-
 
     /**
      * From a client: the workers' code is accepted where it has changed. Answer as for {@link SubmitGraph}.
@@ -245,7 +243,7 @@ public sealed interface GraphCommand {
             long digest,
             byte[] lastPart,
             Recipient<ClientReply> replyTo,
-            @Added Optional<Long> timeline)
+            Optional<Long> timeline)
             implements GraphCommand, Relayable {
         public SendSignal(
                 long id,
@@ -258,7 +256,6 @@ public sealed interface GraphCommand {
             this(id, name, types, parts, digest, lastPart, replyTo, Optional.empty());
         }
     }
-
 
     /**
      * From a client: the times and policies of a schedule, and the encoded segment of its runs. Answer as for {@link SubmitGraph}.

@@ -1,6 +1,5 @@
 package io.akkord.core.quota;
 
-import java.util.function.ToIntFunction;
 import io.akkord.core.access.Quota;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ public final class Accounts {
     static final long LAPSE_MILLIS = 30_000;
 
     private static final class Account {
-        
+
         int open;
         long bytes;
     }
@@ -65,24 +65,24 @@ public final class Accounts {
     /** A graph that has ended does not begin to count because somebody looks at it. */
     public void report(Usage usage, long nowMillis) {
         Charge before = byGraph.get(usage.graph());
-        if (before == null && usage.ended()) { return;
+        if (before == null && usage.ended()) {
+            return;
         }
         Account account = account(usage.owner());
         put(usage.graph(), new Charge(account, usage.storedBytes(), !usage.ended(), before != null && before.kept()));
         heard(usage.graph(), nowMillis);
-        
     }
 
     /** The graph has ended, whether or not its supervisor has reported that. */
     public void close(String graph) {
         Charge charge = byGraph.get(graph);
         if (charge != null) {
-put(graph, new Charge(charge.account(), charge.bytes(), false, charge.kept()));
-}
+            put(graph, new Charge(charge.account(), charge.bytes(), false, charge.kept()));
+        }
     }
 
     /** @param slots gives the slots that an owner uses */
-public Map<String, Use> useByOwner(ToIntFunction<String> slots) {
+    public Map<String, Use> useByOwner(ToIntFunction<String> slots) {
         Map<String, Use> all = new TreeMap<>();
         byOwner.forEach(
                 (owner, account) -> all.put(owner, new Use(slots.applyAsInt(owner), account.open, account.bytes)));
@@ -107,7 +107,6 @@ public Map<String, Use> useByOwner(ToIntFunction<String> slots) {
         Charge charge = byGraph.get(graph);
         put(graph, charge != null && charge.kept() ? charge : null);
     }
-
 
     private void heard(String graph, long nowMillis) {
         heardMillis.remove(graph);

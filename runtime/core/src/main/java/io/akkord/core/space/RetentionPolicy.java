@@ -52,11 +52,6 @@ public record RetentionPolicy(int keepGraphs, long keepMillis, long keepNamedMil
         return new RetentionPolicy((int) Math.min(Integer.MAX_VALUE, 2L * keepGraphs), keepMillis, keepNamedMillis);
     }
 
-    /** The same, but a name is freed together with its history. */
-    public RetentionPolicy withoutNames() {
-        return new RetentionPolicy(keepGraphs, keepMillis, 0);
-    }
-
     /** Whether no history is ever pruned. */
     public boolean keepsEveryHistory() {
         return keepGraphs == Integer.MAX_VALUE && keepMillis == Long.MAX_VALUE;

@@ -36,7 +36,7 @@ public final class DryRun {
         this.state = state;
         this.wallMillis = wallMillis;
         this.scheduler = new GraphScheduler(state, SchedulerSettings.USUAL);
-        
+
         scheduler.pauseDispatch(NAME);
         scheduler.start(NAME, wallMillis, 0);
         scheduler.knownDead(Set.copyOf(scheduler.missingWorkers()));
@@ -56,7 +56,7 @@ public final class DryRun {
         byte[] segment = state().schedule().run();
         GraphState run = new GraphState();
         GraphScheduler submitter = new GraphScheduler(run, SchedulerSettings.USUAL);
-        
+
         submitter.start(NAME, wallMillis, 0);
         submitter.part(0, 0, segment);
         submitter.submit(1, SegmentCodec.digest(segment), GraphOptions.DEFAULT, false, wallMillis, wallMillis);

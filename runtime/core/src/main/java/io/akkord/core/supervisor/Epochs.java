@@ -26,7 +26,6 @@ final class Epochs {
     Epochs(GraphView state, Recorder recorder) {
         this.state = state;
         this.recorder = recorder;
-        
     }
 
     void started(String onNode, long wallMillis) {
@@ -51,7 +50,7 @@ final class Epochs {
         }
         recorder.record(new GraphEvent.EpochStarted(Math.max(state.epoch(), lastSeen) + 1, node, startedMillis));
         hasBegun = true;
-        
+
         lost.filter(events -> !state.isEnded()).ifPresent(recorder::record);
         if (state.isSubmitted() && (knowsLoss() || (hasChanged() && !state.isEnded()))) {
             boolean keepsWork = journal.isIntact() && !knowsLoss();
@@ -69,9 +68,7 @@ final class Epochs {
     }
 
     private boolean hasChanged() {
-        return journal.id() != 0
-                && journal.id() != state.timeline().id()
-                ;
+        return journal.id() != 0 && journal.id() != state.timeline().id();
     }
 
     /** The same submission may have been lost before. Its own tasks are the same ones, but those that it added need not be. */
@@ -91,7 +88,8 @@ final class Epochs {
     /** Begins another branch, so that a late result of the former code cannot pass for one that the new code has recorded. */
     void codeReplaced() {
         Timeline before = state.timeline();
-recorder.record(new GraphEvent.TimelineEntered(before.id(), newMark(), Timeline.NO_MARK, 0, before.hasLostWork(), before.loss()));
+        recorder.record(new GraphEvent.TimelineEntered(
+                before.id(), newMark(), Timeline.NO_MARK, 0, before.hasLostWork(), before.loss()));
     }
 
     /** The time makes the mark unique even if a loss has not changed the journal's timeline. */

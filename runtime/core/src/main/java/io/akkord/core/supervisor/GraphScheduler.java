@@ -290,7 +290,6 @@ public final class GraphScheduler {
         return new Decision(events, recorder.take().instructions());
     }
 
-
     /** Workers of earlier lives whose processes are known to be gone need not be waited for. */
     public void knownDead(Set<String> workerIds) {
         missing.knownDead(workerIds);
@@ -387,7 +386,7 @@ public final class GraphScheduler {
     /** What is to stop or to go is told before anything is dispatched: the same task may go to the same worker again. */
     private void run(long nowNanos, long wallMillis) {
         inbox.take(nowNanos, wallMillis);
-        
+
         deaths.forEach(quarantine::died);
         if (presentChanged) {
             presentChanged = false;
@@ -456,7 +455,6 @@ public final class GraphScheduler {
         } while (hasChosen);
     }
 
-
     /** Cancels or resumes the whole graph, and changes its code. */
     public Interventions interventions() {
         return interventions;
@@ -501,7 +499,6 @@ public final class GraphScheduler {
     public Passivation passivation() {
         return passivation;
     }
-
 
     /** Takes the grants of the allocator. */
     public GrantedSlots slots() {

@@ -62,7 +62,6 @@ public final class Interventions {
      * @param successors those that an operator has named for lambdas
      * @param by who accepts it
      */
-    
     public Optional<String> acceptChangedCode(Map<String, String> successors, String by, long wallMillis) {
         return state.isSubmitted() && !state.isEnded()
                 ? changedCode.accept(successors, by, wallMillis)
@@ -81,7 +80,7 @@ public final class Interventions {
         if (!state.isSubmitted() || state.isEnded()) {
             return Optional.of("the graph is not running");
         }
-        
+
         GraphEvent.SharingSet set =
                 GraphEvent.SharingSet.of(change.orElse(Sharing.of(state.options())), by, wallMillis);
         if (!set.applyTo(state.options()).equals(state.options())) {
@@ -110,7 +109,7 @@ public final class Interventions {
         if (state.outcome() != GraphStatus.State.FAILED) {
             return Optional.of("the graph has not failed, so there is nothing to retry");
         }
-        
+
         return futures.retryGraph(() -> resume(by, wallMillis));
     }
 
@@ -180,10 +179,7 @@ public final class Interventions {
     }
 
     private void cancel(Cancellation request) {
-        boolean mayCleanUp = request.cleansUp()
-                && state.isSubmitted()
-                && !state.isEnded()
-                ;
+        boolean mayCleanUp = request.cleansUp() && state.isSubmitted() && !state.isEnded();
         if (mayCleanUp
                 && cleanUps.cancelGraph(request.reason(), request.wallMillis(), calls.divergences()::isStopped)) {
             submission.seal(state.submission().lastExtension() + 1);

@@ -18,7 +18,6 @@ import java.util.Optional;
  */
 final class Submission {
 
-
     private final GraphView state;
     private final Recorder recorder;
     private final Resubmission again;
@@ -77,14 +76,13 @@ final class Submission {
         if (state.isEnded()) {
             return refusal("the graph was cancelled before it was complete; submit under another name");
         }
-        
-        
+
         SubmissionReply reply =
                 close(0, parts, digest, new GraphEvent.GraphSubmitted(parts, digest, options, open, wallMillis, life));
         if (state.isSubmitted()) {
             GraphEvent.SharingSet.after(options, wallMillis).ifPresent(recorder::record);
         }
-        
+
         return reply;
     }
 
@@ -97,7 +95,7 @@ final class Submission {
             return refusal("the graph is " + (state.isSubmitted() ? "sealed" : "unknown")
                     + " and accepts no further tasks; open a new graph");
         }
-        
+
         if (isEarly(sequence)) {
             return new SubmissionReply.Refused(
                     "extension " + sequence + " came before extension "
@@ -159,6 +157,4 @@ final class Submission {
             recorder.record(new GraphEvent.GraphCompleted(GraphStatus.State.CANCELLED, reason, wallMillis));
         }
     }
-
-
 }

@@ -90,7 +90,10 @@ final class BodyCompletion {
 
     /** The only worker may retry by itself, since nobody can tell whether a pure task without calls was tried once more, or after a shorter pause. */
     private static boolean mustRecordRetry(TaskRow row) {
-        return row.isImpure() || row.hasCalled || row.graph.reportsRetries || row.retryTime.compareTo(row.failures() > row.tries ? BETWEEN_RECORDS : UNTIL_FIRST_RECORD) >= 0;
+        return row.isImpure()
+                || row.hasCalled
+                || row.graph.reportsRetries
+                || row.retryTime.compareTo(row.failures() > row.tries ? BETWEEN_RECORDS : UNTIL_FIRST_RECORD) >= 0;
     }
 
     /**

@@ -34,7 +34,7 @@ final class DispatchReader {
                             ? NO_LITERALS
                             : Arrays.copyOfRange(dispatch.literals(), literalAt, literalEnd));
             row.parts = inputs.parts();
-            
+
             row.earlier = graph.earlierTries.isEmpty() ? null : graph.earlierTries.remove(row.task);
             consumer.accept(row, inputs);
             inputAt = inputEnd;

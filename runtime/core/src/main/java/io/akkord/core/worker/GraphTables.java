@@ -32,7 +32,7 @@ final class GraphTables {
         } else if (message instanceof ToWorker.DefineWorkers define) {
             port.knowPeers(define.workers());
             sources.defineWorkers(graph, define.workers());
-        
+
         } else if (message instanceof ToWorker.ReportRetries) {
             graph.reportsRetries = true;
         } else if (message instanceof ToWorker.EarlierTries earlier) {
@@ -58,7 +58,7 @@ final class GraphTables {
             givingBack.giveBackChanged(graph);
         });
         for (int row : graph.code.takeLostLambdas()) {
-port.toSupervisor(graph.id, new ToSupervisor.Candidates(row, port.candidates(graph.id, row)));
-}
-}
+            port.toSupervisor(graph.id, new ToSupervisor.Candidates(row, port.candidates(graph.id, row)));
+        }
+    }
 }

@@ -141,7 +141,6 @@ public final class WorkerCore {
             close(graph);
         } else {
             tables.received(graph, message);
-            
         }
     }
 

@@ -51,7 +51,7 @@ class CallerTest {
         assertThat(denied(caller("vera")))
                 .doesNotContain(Action.VIEW, Action.READ_JOURNAL)
                 .hasSize(Action.values().length - 2);
-        assertThat(denied(caller("ada"))).containsExactly(Action.DRAIN, Action.UPGRADE, Action.ACT_AS_NODE);
+        assertThat(denied(caller("ada"))).containsExactly(Action.DRAIN, Action.ACT_AS_NODE);
         assertThat(denied(caller("olga"))).isEmpty();
     }
 

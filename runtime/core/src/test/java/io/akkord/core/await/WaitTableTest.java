@@ -56,15 +56,15 @@ class WaitTableTest {
 
     @Test
     void aSignalReturnsToTheSamePlaceWithAndWithoutASnapshot() {
-        
-            WaitTable table = received("b", "a", "b", "a");
-            table.takeSignal(0);
-            WaitTable copy = restored(table);
 
-            table.returnSignal(0);
-            copy.returnSignal(0);
+        WaitTable table = received("b", "a", "b", "a");
+        table.takeSignal(0);
+        WaitTable copy = restored(table);
 
-            assertThat(bytes(copy)).isEqualTo(bytes(table));
+        table.returnSignal(0);
+        copy.returnSignal(0);
+
+        assertThat(bytes(copy)).isEqualTo(bytes(table));
     }
 
     @Test

@@ -32,25 +32,11 @@ class CatalogueTest implements CatalogueHost, Timers {
     private final Catalogue catalogue = new Catalogue(state, new RetentionPolicy(1, Long.MAX_VALUE), this, this);
 
     @Test
-    void withoutAnIndexGraphsShareOneWriteAndAreAcknowledgedAfterIt() {
-        catalogue.start();
-        enter("a");
-        enter("b");
-        assertThat(replies).isEmpty();
-        mailbox.remove().run();
-        assertThat(writes)
-                .containsExactly(
-                        List.of(new CatalogueEvent.GraphOpened("a", 9), new CatalogueEvent.GraphOpened("b", 9)));
-        assertThat(replies).hasSize(2);
-    }
+    void theGraphsThatAnEarlierReleaseHasRecordedLeaveTheHistory() {
+        state.apply(new CatalogueEvent.GraphOpened("a", 9));
 
-    @Test
-    void afterTheSwitchToAnIndexTheHistoryContainsNoGraphs() {
-        catalogue.start();
-        enter("a");
-        mailbox.remove().run();
-        writes.clear();
         catalogue.load(List.of("a"), Map.of());
+        catalogue.start();
         enter("b");
         ticks.remove().run();
 
@@ -99,9 +85,8 @@ class CatalogueTest implements CatalogueHost, Timers {
 
     @Test
     void tombstonesAreSearchedSoonAfterTheStartAndThenSeldom() {
-        catalogue.start();
-        IntStream.range(0, 20).forEach(second -> ticks.remove().run());
         catalogue.load(List.of(), Map.of());
+        catalogue.start();
         IntStream.range(0, 600).forEach(second -> ticks.remove().run());
 
         assertThat(searches).containsExactly(9 - Duration.ofDays(30).toMillis());

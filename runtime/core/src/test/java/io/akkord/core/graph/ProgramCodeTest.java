@@ -1,11 +1,11 @@
 package io.akkord.core.graph;
 
-import io.akkord.core.packed.PackedReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.Attributes;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.internal.QueryLabel;
+import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.util.HexFormat;
 import java.util.List;
@@ -41,7 +41,8 @@ class ProgramCodeTest {
         TableCodec.write(out, OperationSpec.GATHERING.withProgram(PROGRAM));
 
         assertThat(HexFormat.of().formatHex(out.toBytes())).isEqualTo("c201" + program + "00");
-        assertThat(TableCodec.readOperation(new PackedReader(HexFormat.of().parseHex("42" + program))).program())
+        assertThat(TableCodec.readOperation(new PackedReader(HexFormat.of().parseHex("42" + program)))
+                        .program())
                 .as("as release 0.2 has stored it")
                 .isEqualTo(PROGRAM);
     }
@@ -72,7 +73,6 @@ class ProgramCodeTest {
                 "Query q1 plan c2VsZWN0IDE=\ntoo large\nTrace context: 00-ab\nSubmitted by ada with my.Main",
                 List.of(new ProgramCode.ClassVersion("", 3)));
 
-        
         assertThat(former.current()).isEqualTo(program);
         assertThat(stored(program)).isEqualTo(program);
     }

@@ -106,5 +106,4 @@ class SegmentCodecTest {
                                 .withRole("r")
                                 .asImpure());
     }
-
 }

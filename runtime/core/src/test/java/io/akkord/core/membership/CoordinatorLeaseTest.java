@@ -17,14 +17,14 @@ class CoordinatorLeaseTest {
 
     @Test
     void theRowsOfACopiedDatabaseExpireWithoutBeingJoined() {
-        List<LeaseStep> steps = run(12, GossipView.alone(false), true, "", second -> List.of(member(5)));
+        List<LeaseStep> steps = run(12, GossipView.alone(false), "", second -> List.of(member(5)));
 
         assertThat(steps).contains(new LeaseStep.Expire(member(5))).noneMatch(LeaseStep.Enter.class::isInstance);
     }
 
     @Test
     void aMemberOfAnotherClusterNeverServesAndResigns() {
-        List<LeaseStep> steps = run(90, GossipView.alone(true), true, "", second -> List.of(member(second)));
+        List<LeaseStep> steps = run(90, GossipView.alone(true), "", second -> List.of(member(second)));
 
         assertThat(steps)
                 .hasOnlyElementsOfTypes(LeaseStep.Wait.class, LeaseStep.Resign.class)
@@ -33,25 +33,18 @@ class CoordinatorLeaseTest {
     }
 
     @Test
-    void aMemberWithoutARowStaysBeforeTheUpgrade() {
-        assertThat(run(60, new GossipView(true, List.of("old"), List.of()), false, "own", second -> List.of()))
-                .isEmpty();
-    }
-
-    @Test
     void aMemberHasOneLeaseToWriteItsFirstRow() {
-        assertThat(run(11, new GossipView(true, List.of("new"), List.of()), true, "own", second -> List.of()))
+        assertThat(run(11, new GossipView(true, List.of("new"), List.of()), "own", second -> List.of()))
                 .containsExactly(new LeaseStep.Down("new"));
     }
 
-    private List<LeaseStep> run(
-            int seconds, GossipView gossip, boolean isEnforced, String cluster, IntFunction<List<LeaseRow>> others) {
+    private List<LeaseStep> run(int seconds, GossipView gossip, String cluster, IntFunction<List<LeaseRow>> others) {
         List<LeaseStep> steps = new ArrayList<>();
         for (int second = 0; second < seconds; second++) {
             LeaseRow own = lease.nextRenewal(gossip, second * SECOND);
             List<LeaseRow> rows = new ArrayList<>(others.apply(second));
             rows.add(new LeaseRow(own.holder(), own.renewal(), cluster, own.isMember(), own.unreachable()));
-            steps.addAll(lease.renewed(rows, isEnforced, second * SECOND));
+            steps.addAll(lease.renewed(rows, second * SECOND));
         }
         return steps;
     }

@@ -12,7 +12,6 @@ class AccountsTest {
 
     private final Accounts accounts = new Accounts();
 
-
     private static Usage ended(String graph, long bytes) {
         return new Usage(graph, "ada", bytes, true);
     }
@@ -55,5 +54,4 @@ class AccountsTest {
         accounts.forget("a");
         assertThat(accounts.admit("c", "ada", quota, 0)).isEmpty();
     }
-
 }

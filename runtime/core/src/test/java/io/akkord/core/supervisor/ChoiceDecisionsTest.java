@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor;
 
-import io.akkord.core.message.Deviation;
 import static io.akkord.core.message.Completions.INLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +14,7 @@ import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.FakeEncoder;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.growth.Decided;
+import io.akkord.core.message.Deviation;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.time.Duration;
@@ -54,7 +54,12 @@ class ChoiceDecisionsTest {
         bench.scheduler.received(
                 bench.number("a"),
                 new ToSupervisor.Diverged(
-                        CallId.numbered(0, attempt, 1), attempt, List.of(called.call()), "makes a new call", 1, Deviation.ACTS));
+                        CallId.numbered(0, attempt, 1),
+                        attempt,
+                        List.of(called.call()),
+                        "makes a new call",
+                        1,
+                        Deviation.ACTS));
         bench.decide();
     }
 

@@ -44,29 +44,25 @@ class LostEndTest {
 
     @Test
     void aGraphThatCanGrowGoesOnInAnotherBranch() {
-bench.submitGrowing(NONE, NONE);
-bench.join("a");
-int kept = bench.journal.size();
-bench.crash();
-assertThat(bench.view().timeline().hasBranched()).as("nothing was lost").isFalse();
+        bench.submitGrowing(NONE, NONE);
+        bench.join("a");
+        int kept = bench.journal.size();
+        bench.crash();
+        assertThat(bench.view().timeline().hasBranched()).as("nothing was lost").isFalse();
 
-bench.crash(kept);
+        bench.crash(kept);
 
-assertThat(bench.view().isEnded()).isFalse();
-assertThat(bench.view().timeline().hasLostWork()).isTrue();
-assertThat(bench.sent("a", ToWorker.OpenBranch.class)).singleElement().matches(open -> open.branch() != 0);
-}
+        assertThat(bench.view().isEnded()).isFalse();
+        assertThat(bench.view().timeline().hasLostWork()).isTrue();
+        assertThat(bench.sent("a", ToWorker.OpenBranch.class)).singleElement().matches(open -> open.branch() != 0);
+    }
 
-@Test
-void whatAWorkerDidOfALostExtensionIsDropped() {
+    @Test
+    void whatAWorkerDidOfALostExtensionIsDropped() {
         lose();
         bench.completeAttempts("a", INLINE, new int[] {1}, 1);
         bench.inventory("a", new int[] {1}, NONE, NONE);
         assertThat(bench.cancelled("a")).contains(1);
         assertThat(bench.recorded()).containsExactly(0);
     }
-
-
-
-
 }

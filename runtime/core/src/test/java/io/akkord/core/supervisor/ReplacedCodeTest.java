@@ -40,7 +40,9 @@ class ReplacedCodeTest {
         bench.register("a", 1);
 
         assertThat(bench.dispatched("a")).isEmpty();
-        assertThat(bench.sent("a", ToWorker.OpenBranch.class)).singleElement().matches(branch -> branch.open().anew());
+        assertThat(bench.sent("a", ToWorker.OpenBranch.class))
+                .singleElement()
+                .matches(branch -> branch.open().anew());
     }
 
     @Test

@@ -65,7 +65,7 @@ final class OneWorker {
 
     long submittedMillis;
 
-private WorkerPort port() {
+    private WorkerPort port() {
         return (WorkerPort) Proxy.newProxyInstance(
                 WorkerPort.class.getClassLoader(), new Class<?>[] {WorkerPort.class}, (proxy, method, arguments) -> {
                     switch (method.getName()) {

@@ -19,8 +19,7 @@ class PermitOrderTest {
     void open() {
         TaskOptions limited = TaskOptions.DEFAULT.withLimit("mail", 1);
         worker.submittedMillis = SUBMITTED;
-worker.open(TaskOptions.DEFAULT, limited, limited.withPriority(9));
-        
+        worker.open(TaskOptions.DEFAULT, limited, limited.withPriority(9));
     }
 
     @Test

@@ -22,7 +22,6 @@ class StalledTasksTest {
 
     private void open(TaskOptions... options) {
         worker.open(options);
-        
     }
 
     private LoadByCoordinator surveyAfter(long millis) {
@@ -139,5 +138,4 @@ class StalledTasksTest {
         surveyAfter(100);
         assertThat(reports().get(0).polling()).isEqualTo(Load.NONE);
     }
-
 }

@@ -94,7 +94,7 @@ record Actions(Caller caller, OwnGraph graph) {
     private void once(String verb, String target, Supplier<Task<?>> argument, Consumer<Optional<String>> action) {
         Replay replay = caller.replay().orElse(null);
         if (replay == null) {
-            if ( !graph.isEffect()) {
+            if (!graph.isEffect()) {
                 // Nothing would record it, so a replay would do it again.
                 caller.requireRunning();
             }

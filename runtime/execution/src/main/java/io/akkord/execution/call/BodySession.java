@@ -188,7 +188,7 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
 
     /** Whether the body is a workflow method whose calls a replay must find again. A step may be repeated as a whole. */
     boolean recordsAllCalls() {
-        return  !own.isEffect()
+        return !own.isEffect()
                 && caller.replay()
                         .filter(replay -> !replay.isBehindFormerRelease())
                         .isPresent();
@@ -378,8 +378,6 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     public Session unrecorded() {
         return outer();
     }
-
-
 
     @Override
     public <T> T recorded(String kind, Supplier<T> fresh) {

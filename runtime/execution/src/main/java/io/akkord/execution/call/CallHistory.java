@@ -1,10 +1,10 @@
 package io.akkord.execution.call;
 
-import io.akkord.core.message.Deviation;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.growth.Growth;
+import io.akkord.core.message.Deviation;
 import io.akkord.core.message.EarlierCall;
 import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
@@ -98,7 +98,7 @@ public final class CallHistory {
 
     /** The same question has the same id when the body begins again. */
     ToSupervisor.Diverged question(List<CallId> skipped, String instead, long shape, Deviation how) {
-CallId id = questions.computeIfAbsent(new Question(skipped, instead, shape), isNew -> nextId());
+        CallId id = questions.computeIfAbsent(new Question(skipped, instead, shape), isNew -> nextId());
         return new ToSupervisor.Diverged(id, attempt, skipped, instead, shape, how);
     }
 }

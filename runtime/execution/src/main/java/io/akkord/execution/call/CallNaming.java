@@ -35,7 +35,7 @@ final class CallNaming {
     private final OwnGraph graph;
 
     private final CallHistory history;
-private final Replay replay;
+    private final Replay replay;
     private final UsedTasks used = new UsedTasks();
     private boolean hasCalledEffects;
 
@@ -44,13 +44,12 @@ private final Replay replay;
         this.code = code;
         this.graph = graph;
         this.history = graph.history(task);
-this.replay = new Replay(history, code, graph);
+        this.replay = new Replay(history, code, graph);
     }
 
     Replay replay() {
-return replay;
+        return replay;
     }
-
 
     boolean hasCalledEffects() {
         return hasCalledEffects;
@@ -64,7 +63,7 @@ return replay;
                     "the tasks " + excess + "; compute fewer at a time, or pass large values on by flatMap");
         });
         hasCalledEffects |= tasks.hasEffects();
-        
+
         Map<Task<?>, Integer> indexes = UsedTasks.in(wanted, compiler);
         UsedTasks.Use use = isSubmission ? UsedTasks.Use.SUBMITTED : UsedTasks.Use.COMPUTED;
         Call call = replay.match(tasks).orElseGet(() -> {
@@ -93,13 +92,13 @@ return replay;
     /** A call that no earlier try has made. The values that it may depend on are recorded before it. */
     Call add(CallTasks tasks, Set<Role> roles, List<Reuse> reuses, List<Place> subjects) {
         byte[] encoded = new CallHeader(roles, replay.draws().position(), reuses, subjects).before(tasks.encoded());
-Call call = replay.add(tasks, encoded);
+        Call call = replay.add(tasks, encoded);
         recordValues();
         return call;
     }
 
     void recordValues() {
-        
+
         for (byte[] block : history.values().drain()) {
             GraphSegment marker = Markers.values(compile(Growth.SUBMITTED, Task.literal(block)));
             graph.submit(new Call(history.nextId(), SegmentCodec.encode(marker)));
@@ -128,5 +127,4 @@ Call call = replay.add(tasks, encoded);
     OperationEncoder encoder() {
         return new OperationEncoder(code.codec());
     }
-
 }

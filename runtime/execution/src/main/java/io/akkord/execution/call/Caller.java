@@ -125,7 +125,6 @@ final class Caller {
         }
     }
 
-
     @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"
     }) // the task says what it returns, which may be null
     <T> T answer(Call call, @Nullable Duration limit) {
@@ -151,10 +150,10 @@ final class Caller {
     /** A replay does not expose the values that an earlier try has replaced since. */
     void expose(String name, Object value) {
         requireRunning();
-        
+
         byte[] encoded = ExposedValues.encode(name, value, naming.encoder());
         if (!naming.replay().isBehind()) {
-graph.expose(name, encoded);
+            graph.expose(name, encoded);
         }
     }
 

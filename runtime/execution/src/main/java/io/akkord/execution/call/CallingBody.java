@@ -79,15 +79,13 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
         this.code = code;
 
         this.worker = worker;
-        this.history =
-                historyOf(row, code);
+        this.history = historyOf(row, code);
     }
 
     @Override
     public long life() {
         return row.life();
     }
-
 
     @Override
     public List<byte[]> arguments() {
@@ -175,16 +173,14 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     /** The supervisor decides between the answer and the time, so that all tries are told the same. */
     @Override
-    
     public @Nullable Object answer(Call call, Duration limit) {
         requireNotUnwound();
         if (limit.compareTo(Duration.ZERO) <= 0) {
             // Also if it is answered: a failure leaves other tasks open.
             worker.tell(row, new ToSupervisor.Withdrawn(message(call)));
-        } else if (!answers.containsKey(call.id()) ) {
+        } else if (!answers.containsKey(call.id())) {
             long millis = TimeUnit.NANOSECONDS.toMillis(TimeUnit.NANOSECONDS.convert(limit)) + 1;
             worker.tell(row, new ToSupervisor.Limited(message(call), millis));
-        
         }
         return answer(call);
     }
@@ -225,7 +221,6 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
         }
     }
 
-
     private void await(SuspendedException wait) {
         // A body that asks for something else each time might be replayed for ever.
         boolean mayReplay = (isDeclared || !row.isImpure()) && answersTaken >= answers.size();
@@ -260,7 +255,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     /** What its last call gives: a value for the body to keep, or an exception that is thrown. */
     public void answered(CallId call, Supplier<@Nullable Object> answer) {
-        
+
         answers.put(call, answer);
     }
 
@@ -288,7 +283,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
 
     @Override
     public void abandon() {
-        
+
         suspension().abandon();
     }
 }

@@ -5,7 +5,7 @@ import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.WaitTimeoutException;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.Redaction;
 import io.akkord.core.message.FailureCodec;
 import io.akkord.core.packed.PackedReader;
@@ -61,7 +61,7 @@ final class Observations {
 
     /** Whether no try of this task can have run with the collections of a release. */
     boolean areOfWholeHistory() {
-        return ClusterFeature.REPLAYABLE_COLLECTIONS.isIn(codec.graphVersion())
+        return GraphFeature.REPLAYABLE_COLLECTIONS.isIn(codec.graphVersion())
                 && caller.replay().isPresent();
     }
 

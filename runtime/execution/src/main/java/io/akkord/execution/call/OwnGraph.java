@@ -24,7 +24,6 @@ public interface OwnGraph {
         return List.of();
     }
 
-
     /** What a task's body knows of its calls. */
     CallHistory history(int task);
 

@@ -101,7 +101,8 @@ final class CheckedReplay implements OwnGraph {
     @Override
     public CallHistory history(int caller) {
         return TaskHistory.of(state, caller)
-                .map(earlier -> new CallHistory(caller, attempt, earlier.calls(), earlier.check(), codec)).orElseThrow();
+                .map(earlier -> new CallHistory(caller, attempt, earlier.calls(), earlier.check(), codec))
+                .orElseThrow();
     }
 
     @Override

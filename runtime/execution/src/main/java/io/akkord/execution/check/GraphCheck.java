@@ -52,8 +52,8 @@ public final class GraphCheck {
     private List<Obstacle> check(StoredGraph graph, DryRun run, String note) {
         GraphView state = run.state();
         ProgramCode program = state.graph().program();
-        TaskBodies bodies = new TaskBodies(code.of(ProgramCode.NONE.reading(program.readableVersion())), graph::stored);
-        
+        TaskBodies bodies = new TaskBodies(code.of(ProgramCode.NONE.reading(program.graphVersion())), graph::stored);
+
         OpenTasks open = new OpenTasks(graph, state, bodies);
         Set<Obstacle> found = new LinkedHashSet<>();
         for (int task : open.all().toArray()) {

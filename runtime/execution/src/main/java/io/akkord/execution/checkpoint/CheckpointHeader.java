@@ -29,7 +29,6 @@ record CheckpointHeader(int graph, int task, long length, int digest, int format
         return new CheckpointHeader(nameOf(graph), task, result.size(), result.digest(), formatOf(branch));
     }
 
-    
     private static int formatOf(long branch) {
         return branch == 0 ? FORMAT : Long.hashCode(branch) | Integer.MIN_VALUE;
     }

@@ -44,7 +44,7 @@ record TieredResults(StoreLocation place, ResultFiles outside, String fence) imp
             rows.requireOutside(StoreRows.tooLarge("a result", size));
         }
         boolean isWritten = outside.write(file, draft, replace);
-        // The cluster's version may have been raised during the write.
+        // A coordinator may have chosen the database during the write.
         return database().map(now -> now.refer(file, replace, fence)).orElse(true) && isWritten;
     }
 

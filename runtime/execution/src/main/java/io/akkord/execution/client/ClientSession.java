@@ -16,7 +16,7 @@ import io.akkord.api.Task;
 import io.akkord.api.internal.ApplicationTransaction;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.core.await.ScheduleState;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.call.ProgramCalls;
@@ -70,11 +70,11 @@ public abstract class ClientSession implements Session, RuntimeSession {
     protected abstract boolean isInTask();
 
     protected final OperationEncoder encoder(ProgramCode program, int version) {
-        return new OperationEncoder(codec.forCluster(version), program.reading(version));
+        return new OperationEncoder(codec.forGraph(version), program.reading(version));
     }
 
     private OperationEncoder encoder() {
-        return encoder(ProgramCode.NONE, ClusterVersion.NEWEST);
+        return encoder(ProgramCode.NONE, FormatVersion.CURRENT);
     }
 
     protected final ProgramCode programOf(GraphId graph) {
@@ -212,7 +212,7 @@ public abstract class ClientSession implements Session, RuntimeSession {
                                 idempotencyKey,
                                 name,
                                 value,
-                                graphEncoder(ClusterVersion.NEWEST)));
+                                graphEncoder(FormatVersion.CURRENT)));
     }
 
     @Override
@@ -243,7 +243,7 @@ public abstract class ClientSession implements Session, RuntimeSession {
         return recording()
                 .map(own -> own.schedule(name, times, run))
                 .orElseGet(() -> requests.schedule(
-                        name, times, ScheduleState.compile(run, graphEncoder(ClusterVersion.NEWEST))));
+                        name, times, ScheduleState.compile(run, graphEncoder(FormatVersion.CURRENT))));
     }
 
     @Override
@@ -281,5 +281,4 @@ public abstract class ClientSession implements Session, RuntimeSession {
     public Session unrecorded() {
         return isInTask() ? RuntimeSession.of(Session.current()).unrecorded() : this;
     }
-
 }

@@ -211,7 +211,8 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
 
     @Override
     public <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type) {
-        CompletionStage<ClientReply> asked = gateway.ask(id.value(), client -> new GraphCommand.GetExposed(name, client));
+        CompletionStage<ClientReply> asked =
+                gateway.ask(id.value(), client -> new GraphCommand.GetExposed(name, client));
         return gateway.forUser(asked.thenApply(reply -> {
             if (reply instanceof ClientReply.ResultInline value) {
                 return Optional.of(ExposedValues.cast(name, fetcher.decode(value), type));

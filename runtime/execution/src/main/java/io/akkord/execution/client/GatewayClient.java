@@ -54,7 +54,6 @@ public abstract class GatewayClient implements AutoCloseable {
     /** How many times its patience a submission waits for a cluster that is alive. */
     private static final int BUSY_PATIENCES = 10;
 
-
     /** Before the next try: time for a coordinator that was knocked at, or for the next actor system. */
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(300);
 
@@ -120,7 +119,7 @@ public abstract class GatewayClient implements AutoCloseable {
     /** When a coordinator last answered anything. */
     private volatile long aliveNanos;
 
-private volatile boolean hasContact;
+    private volatile boolean hasContact;
 
     private volatile @Nullable String ended;
     private volatile @Nullable ClusterUnavailableException refusal;
@@ -352,8 +351,8 @@ private volatile boolean hasContact;
                     .whenComplete((reply, error) -> advance(question, () -> {
                         if (reply != null) {
                             aliveNanos = runtime.nanos();
-hasContact = true;
-question.answer.complete(reply);
+                            hasContact = true;
+                            question.answer.complete(reply);
                         } else {
                             unanswered(question, number, Results.causeOf(error), () -> present.avoid(way));
                         }
@@ -366,10 +365,10 @@ question.answer.complete(reply);
         }
     }
 
-    
     private void probe(Gateways present) {
         if (isProbing.compareAndSet(false, true)) {
-            CompletableFuture.completedStage(present).thenCompose(Gateways::probe)
+            CompletableFuture.completedStage(present)
+                    .thenCompose(Gateways::probe)
                     .whenComplete((known, silence) -> {
                         if (silence == null) {
                             aliveNanos = runtime.nanos();
@@ -443,6 +442,8 @@ question.answer.complete(reply);
 
     /** Completes as soon as a coordinator has answered this client for the first time. */
     CompletionStage<?> contact() {
-        return hasContact || gateways().isAlone() ? CompletableFuture.completedStage(true) : repeat(() -> gateways().probe());
+        return hasContact || gateways().isAlone()
+                ? CompletableFuture.completedStage(true)
+                : repeat(() -> gateways().probe());
     }
 }

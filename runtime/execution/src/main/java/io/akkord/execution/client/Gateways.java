@@ -34,7 +34,6 @@ public interface Gateways {
     /** Whether the only coordinator is in the client's own process. */
     boolean isAlone();
 
-
     /** Completes when any coordinator shows that it is running, which it does even under overload. It fails if none does. */
     CompletionStage<?> probe();
 

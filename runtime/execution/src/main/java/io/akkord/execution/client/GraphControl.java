@@ -37,11 +37,11 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
     /** A task does not wait for the clean-up, which may need its slot. */
     CompletionStage<GraphStatus> cancel(String reason) {
         boolean waits = !CurrentSession.isBound();
-        return gateway.ask(id.value(), client -> new GraphCommand.RequestCancel(reason, client)).thenApply(this::accepted)
+        return gateway.ask(id.value(), client -> new GraphCommand.RequestCancel(reason, client))
+                .thenApply(this::accepted)
                 .thenCompose(now ->
                         waits ? cleanedUp(now, gateway.runtime().nanos()) : CompletableFuture.completedStage(now));
     }
-
 
     private CompletionStage<GraphStatus> cleanedUp(GraphStatus now, long since) {
         return now.state().isFinal() || gateway.runtime().isOver(CLEAN_UP_PATIENCE, since)
@@ -93,7 +93,8 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
 
     CompletionStage<GraphStatus> acceptChanged(Map<String, String> successors, String by) {
         long request = gateway.runtime().unique();
-        return gateway.ask(id.value(), client -> new GraphCommand.AcceptCode(request, successors, by, client)).thenApply(this::accepted);
+        return gateway.ask(id.value(), client -> new GraphCommand.AcceptCode(request, successors, by, client))
+                .thenApply(this::accepted);
     }
 
     CompletionStage<GraphStatus> replaceCode(ProgramCode code, String by) {

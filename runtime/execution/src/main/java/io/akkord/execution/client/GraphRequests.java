@@ -74,7 +74,6 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
     void signalWithStart(GraphId graph, Task<?> workflow, String key, String name, Object value, ValueEncoder encoder) {
         long id = OutsideValues.signalId(name, key);
 
-        
         if (!UserNames.mayBe(graph) || StandingGraphs.isEntity(graph.value())) {
             throw new IllegalArgumentException(
                     "the name " + graph + " is not that of a workflow with a journal; choose another name");
@@ -141,7 +140,7 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
     }
 
     GraphHandle<Void> schedule(String name, Schedule times, byte[] run) {
-        
+
         GraphHandle<Void> schedule = StandingGraphs.openSchedule(session, name);
         if (sharing.differFrom(schedule.id())) {
             gateway.finish(schedule.reassign(sharing.chosen(), "its program"));

@@ -17,7 +17,7 @@ import io.akkord.api.WaitTimeoutException;
 import io.akkord.api.internal.ApplicationTransaction;
 import io.akkord.api.internal.QueryLabel;
 import io.akkord.core.access.StreamOwnership;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
@@ -135,7 +135,7 @@ final class GraphStarter {
 
     <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
         IntFunction<Submitted<T>> submission = version -> start(graph, options, shape, Purpose.SUBMISSION, version);
-        Submitted<T> submitted = submission.apply(ClusterVersion.NEWEST);
+        Submitted<T> submitted = submission.apply(FormatVersion.CURRENT);
         return options.id().isPresent() ? acceptedInAnyVersion(submitted, submission) : accepted(submitted);
     }
 
@@ -160,13 +160,13 @@ final class GraphStarter {
 
     /** Returns the older version in which a refused graph may have been stored. A pruned name has none, so all are tried. */
     private OptionalInt formerVersionOf(Submitted<?> refused) {
-        if (refused.version() == ClusterVersion.OLDEST) {
+        if (refused.version() == FormatVersion.OLDEST) {
             return OptionalInt.empty();
         }
         ClientReply reply = askProgram(refused.graph().id().value());
         if (reply instanceof ClientReply.Program stored) {
             return stored.code().stream()
-                    .mapToInt(ProgramCode::readableVersion)
+                    .mapToInt(ProgramCode::graphVersion)
                     .filter(version -> version < refused.version())
                     .findFirst();
         }
@@ -183,7 +183,7 @@ final class GraphStarter {
     }
 
     private <T> Submitted<T> startOne(Task<T> task, GraphOptions options) {
-        return start(Graph.of(task), options, GraphStarter::only, Purpose.CALL, ClusterVersion.NEWEST);
+        return start(Graph.of(task), options, GraphStarter::only, Purpose.CALL, FormatVersion.CURRENT);
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the task says what it returns
@@ -234,7 +234,7 @@ final class GraphStarter {
     void submitInTransaction(ApplicationTransaction transaction, Task<?> task, GraphOptions options) {
         GraphId id = names.of(options, PREFIX);
         SubmissionTerms terms = sharing.termsOf(id, options, false);
-        GraphSegment segment = new GraphCompiler(encoders.apply(ClusterVersion.NEWEST), options)
+        GraphSegment segment = new GraphCompiler(encoders.apply(FormatVersion.CURRENT), options)
                 .extend(Graph.of(task).outputs());
         GraphSpans.submit(id, segment, traced -> {
             OutboxRequest start = new OutboxRequest.Start(
@@ -246,7 +246,6 @@ final class GraphStarter {
 
     private static GraphSegment labelled(GraphSegment segment) {
         return QueryLabel.current()
-                
                 .map(label -> segment.withProgram(segment.program().forQuery(label)))
                 .orElse(segment);
     }
@@ -268,8 +267,7 @@ final class GraphStarter {
     private ValueEncoder encoderOf(GraphId id, int highestVersion) {
         return StreamOwnership.roundOfRequest(id.value())
                 .map(this::programOf)
-                .<ValueEncoder>map(program ->
-                        new OperationEncoder(codec.forCluster(program.readableVersion()), program))
+                .<ValueEncoder>map(program -> new OperationEncoder(codec.forGraph(program.graphVersion()), program))
                 .orElseGet(() -> encoders.apply(highestVersion));
     }
 
@@ -316,7 +314,7 @@ final class GraphStarter {
         GraphId id = asked(names.of(options, "open-"));
         gateway.handedOut(id);
         GraphCompiler compiler = new GraphCompiler(
-                encoders.apply(options.id().isPresent() ? storedVersion(id) : ClusterVersion.NEWEST), options);
+                encoders.apply(options.id().isPresent() ? storedVersion(id) : FormatVersion.CURRENT), options);
         return new ClusterOpenGraph(
                 gateway,
                 fetcher,
@@ -331,11 +329,11 @@ final class GraphStarter {
 
     /** A graph that is opened again must be given the tasks that it was given before. */
     private int storedVersion(GraphId id) {
-        
+
         // If the question is refused, so is the submission, with a better reason.
         return askProgram(id.value()) instanceof ClientReply.Program stored
-                ? stored.code().map(ProgramCode::readableVersion).orElse(ClusterVersion.NEWEST)
-                : ClusterVersion.NEWEST;
+                ? stored.code().map(ProgramCode::graphVersion).orElse(FormatVersion.CURRENT)
+                : FormatVersion.CURRENT;
     }
 
     private long incarnationOf(GraphId id) {
@@ -343,7 +341,7 @@ final class GraphStarter {
     }
 
     private ProgramCode program() {
-        return encoders.apply(ClusterVersion.NEWEST).program();
+        return encoders.apply(FormatVersion.CURRENT).program();
     }
 
     CompletionStage<Void> endCalls() {

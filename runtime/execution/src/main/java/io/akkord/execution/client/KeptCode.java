@@ -61,8 +61,7 @@ final class KeptCode {
     private boolean mayDiffer(GraphId id, ProgramCode own) {
         return !own.hash().isEmpty()
                 && StandingGraphs.streamOf(id.value()).isEmpty()
-                && !StandingGraphs.isScattered(id.value())
-                ;
+                && !StandingGraphs.isScattered(id.value());
     }
 
     private static boolean isOtherUpload(ProgramCode stored, ProgramCode own) {

@@ -29,7 +29,7 @@ record OutboxClient(GatewayClient gateway) {
                     + " bytes, and the limit in a transaction is " + OutboxRequest.MOST_BYTES
                     + "; keep large values in your own tables, and pass their keys");
         }
-        
+
         if (gateway.hasDurableJournal()) {
             OutboxWriter.insert(transaction.connection(), graph, request, verifies -> place(graph, request, verifies));
         } else {

@@ -72,7 +72,7 @@ final class SharingDefaults {
             return new SubmissionTerms(options, Optional.empty());
         }
         Sharing all = Sharing.of(options).orElse(own).orElse(inherited.orElse(Sharing.NONE));
-        
+
         return new SubmissionTerms(
                 options.withSharing(all), inherited.map(values -> values.pool().orElse("")));
     }
@@ -88,7 +88,7 @@ final class SharingDefaults {
 
     /** The graph is asked each time, because an operator may have changed its values. */
     private Optional<Sharing> valuesOf(GraphId graph) {
-        
+
         ClientReply reply = gateway.runtime().await(gateway.ask(graph.value(), GraphCommand.GetStatus::new));
         if (!(reply instanceof ClientReply.Status known)) {
             throw ResultFetcher.exception(reply);

@@ -1,7 +1,7 @@
 package io.akkord.execution.code;
 
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.GraphFeature;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.value.ValueCodec;
@@ -14,11 +14,11 @@ record Resolvers(OperationResolver plain, OperationResolver converting) {
 
     static Resolvers of(AllowList allowed, ClassLoader loader, ValueCodec codec) {
         return new Resolvers(
-                new OperationResolver(allowed, loader, codec.forCluster(ClusterVersion.OLDEST)),
-                new OperationResolver(allowed, loader, codec.forSharedValues(ClusterFeature.TYPE_CODECS::version)));
+                new OperationResolver(allowed, loader, codec.forGraph(FormatVersion.OLDEST)),
+                new OperationResolver(allowed, loader, codec.forSharedValues()));
     }
 
     OperationResolver forGraph(int version) {
-        return ClusterFeature.TYPE_CODECS.isIn(version) ? converting : plain;
+        return GraphFeature.TYPE_CODECS.isIn(version) ? converting : plain;
     }
 }

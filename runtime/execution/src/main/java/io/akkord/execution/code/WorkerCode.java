@@ -67,8 +67,8 @@ public final class WorkerCode {
     /** The classes for a graph of this program; reads no jar that was sent. */
     public synchronized GraphCode of(ProgramCode program) {
         InstalledCode installed = own.computeIfAbsent(
-                program.readableVersion(),
-                version -> new InstalledCode(resolvers.forGraph(version), codec.forCluster(version), ""));
+                program.graphVersion(),
+                version -> new InstalledCode(resolvers.forGraph(version), codec.forGraph(version), ""));
         ClassLoader searched = program.hash().isEmpty() || stores == null ? classPath : withoutOtherPrograms(classPath);
         if (program.classes().stream().allMatch(each -> isInstalled(each.name(), searched))) {
             return installed;

@@ -105,7 +105,6 @@ final class InlineClient extends GatewayClient implements Gateways, ResultTransf
         return true;
     }
 
-
     @Override
     public CompletionStage<?> probe() {
         return CompletableFuture.completedFuture(true);

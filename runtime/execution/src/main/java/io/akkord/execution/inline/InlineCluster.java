@@ -119,8 +119,6 @@ public final class InlineCluster implements AutoCloseable {
         });
     }
 
-
-
     boolean isConcurrent() {
         return isConcurrent;
     }

@@ -70,7 +70,7 @@ public class InlineSession extends ClientSession {
 
     @Override
     protected ValueEncoder graphEncoder(int version) {
-return encoder(ProgramCode.NONE, version);
+        return encoder(ProgramCode.NONE, version);
     }
 
     @Override
@@ -90,7 +90,6 @@ return encoder(ProgramCode.NONE, version);
         }
         return graph;
     }
-
 
     @Override
     protected Instant readClock() {

@@ -177,7 +177,6 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
         return new JournalTimeline(cluster.journal.timeline(), false);
     }
 
-
     @Override
     public WorkerAccess workers() {
         return this;

@@ -30,7 +30,7 @@ public final class StableNames {
     static final String FILE = "moved-classes.properties";
 
     private static final String CHANGES = "changed-operations.properties";
-private static final String ROOT = "io.akkord.";
+    private static final String ROOT = "io.akkord.";
     private static final Pattern IN_DESCRIPTOR = Pattern.compile("L(io/akkord/[^;]+);");
 
     private static final ClassValue<String> FIRST = new ClassValue<>() {
@@ -85,11 +85,13 @@ private static final String ROOT = "io.akkord.";
     }
 
     /** The method that does what an operation did in earlier releases, which nearly always is its own. */
-public String formerMethod(String className, String method) {
-return moves(className).map(library -> library.formerMethods().getProperty(className + "." + method)).orElse(method);
-}
+    public String formerMethod(String className, String method) {
+        return moves(className)
+                .map(library -> library.formerMethods().getProperty(className + "." + method))
+                .orElse(method);
+    }
 
-/** The descriptor of a method with the present names of its classes. */
+    /** The descriptor of a method with the present names of its classes. */
     public String presentIn(String descriptor) {
         return replace(descriptor, this::present);
     }
@@ -134,7 +136,10 @@ return moves(className).map(library -> library.formerMethods().getProperty(class
 
     private static Optional<Moves> read(ClassLoader loader, String library) {
         return lines(loader, library, FILE).map(lines -> {
-            Moves moves = new Moves(new HashMap<>(), new HashMap<>(), lines(loader, library, CHANGES).orElseGet(Properties::new));
+            Moves moves = new Moves(
+                    new HashMap<>(),
+                    new HashMap<>(),
+                    lines(loader, library, CHANGES).orElseGet(Properties::new));
             lines.stringPropertyNames().forEach(first -> {
                 moves.present().put(first, lines.getProperty(first));
                 moves.first().put(lines.getProperty(first), first);

@@ -21,7 +21,6 @@ final class Captured {
 
     private Captured() {}
 
-    /** @param mayRefer whether the cluster can read references to instances */
     static byte[] encode(ValueCodec codec, SerializedLambda lambda, String shown) {
         PackedWriter out = new PackedWriter();
         for (int i = 0; i < lambda.getCapturedArgCount(); i++) {
@@ -31,8 +30,8 @@ final class Captured {
                 String type = argument == null ? "null" : argument.getClass().getSimpleName();
                 out.bytes(codec.encode(argument, shown + ": captured argument " + i + " (" + type + ")"));
             } else {
-out.bytes(InstanceReferences.encode(instance));
-}
+                out.bytes(InstanceReferences.encode(instance));
+            }
         }
         return out.toBytes();
     }

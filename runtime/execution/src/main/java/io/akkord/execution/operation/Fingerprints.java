@@ -48,7 +48,6 @@ final class Fingerprints {
             return CodeFingerprint.isPortable(spec.fingerprint()) ? PORTABLE : EXACT;
         }
 
-
         long fingerprint(long own, long reached) {
             return this == EXACT ? CodeFingerprint.of(own, reached) : CodeFingerprint.portable(own, reached);
         }

@@ -83,7 +83,7 @@ final class LambdaSource {
     }
 
     /** The fingerprint of the code behind the class, which is computed once . */
-    long codeFingerprint( LongSupplier compute) {
+    long codeFingerprint(LongSupplier compute) {
         Long found = codeFingerprint;
         if (found == null) {
             found = compute.getAsLong();

@@ -3,8 +3,8 @@ package io.akkord.execution.operation;
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.Declaration;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
@@ -32,8 +32,6 @@ public final class OperationEncoder implements ValueEncoder {
     private final ValueCodec codec;
     private final ProgramCode program;
 
-
-    
     public OperationEncoder(ValueCodec codec) {
         this(codec, ProgramCode.NONE);
     }
@@ -48,7 +46,6 @@ public final class OperationEncoder implements ValueEncoder {
         this.codec = codec.naming(
                 (function, impure) -> nameInValue(function, names.operation(function, Task.Kind.CALL), impure));
         this.program = program;
-        
     }
 
     /** The bytes of a value are part of a named graph's content, so they keep the fingerprint that every release has written. */
@@ -73,15 +70,13 @@ public final class OperationEncoder implements ValueEncoder {
 
     @Override
     public boolean marksMerged(OperationSpec operation) {
-        return operation.fingerprint() != Fingerprints.NONE ;
+        return operation.fingerprint() != Fingerprints.NONE;
     }
-
 
     @Override
     public int graphVersion() {
         return codec.graphVersion();
     }
-
 
     @Override
     public ProgramCode program() {
@@ -112,25 +107,21 @@ public final class OperationEncoder implements ValueEncoder {
                         throw new OperationRefusedException(refusal);
                     });
         }
-        if (declaration != null ) {
+        if (declaration != null) {
             return declared(declaration, operation, spec);
         }
-        if (declaration == null
-                && kind == Task.Kind.CALL
+        if (kind == Task.Kind.CALL
                 && !spec.lambda()
                 && !InstanceReferences.in(spec).isEmpty()) {
             requireUndeclared(source.describe(operation), spec);
         }
-        if (spec.fingerprint() == Fingerprints.NONE
-                || spec.fingerprint() == Fingerprints.OF_NO_CODE
-                ) {
+        if (spec.fingerprint() == Fingerprints.NONE || spec.fingerprint() == Fingerprints.OF_NO_CODE) {
             return spec;
         }
-        
-        return spec.withFingerprint(source.codeFingerprint(
-                () -> classOf(operation, spec.className())
-                        .map(type -> Fingerprints.ofCode(type, spec, Fingerprints.Form.PORTABLE))
-                        .orElse(spec.fingerprint())));
+
+        return spec.withFingerprint(source.codeFingerprint(() -> classOf(operation, spec.className())
+                .map(type -> Fingerprints.ofCode(type, spec, Fingerprints.Form.PORTABLE))
+                .orElse(spec.fingerprint())));
     }
 
     @Override
@@ -160,7 +151,7 @@ public final class OperationEncoder implements ValueEncoder {
     }
 
     private OperationSpec byName(Declaration.Reference reference) {
-        
+
         return OperationSpec.declared(reference.declaration(), "", String.valueOf(reference.arity()), new byte[0]);
     }
 
@@ -232,7 +223,7 @@ public final class OperationEncoder implements ValueEncoder {
     private void refuseAssignment(Operation operation, String shown) {
         String text = shown + " assigns to a captured var, but a task changes only its own copy; return the new value"
                 + " instead, or declare the variable inside the lambda";
-        if (ClusterFeature.TYPE_CODECS.isIn(graphVersion())) {
+        if (GraphFeature.TYPE_CODECS.isIn(graphVersion())) {
             throw new OperationRefusedException(text);
         }
         Notices.once(operation.getClass(), shown, () -> "The " + text + ".");

@@ -2,7 +2,7 @@ package io.akkord.execution.task;
 
 import io.akkord.api.RemoteException;
 import io.akkord.api.internal.Redaction;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.message.Failure;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.ValueCodec;
@@ -57,7 +57,7 @@ public final class Failures {
 
     /** What a caller would get if a worker had thrown this: the exception itself, unless it or a cause cannot travel as it is. */
     public static Throwable asFromWorker(Throwable thrown, ValueCodec codec) {
-        Failure failure = of(thrown, codec.forCluster(ClusterVersion.NEWEST));
+        Failure failure = of(thrown, codec.forGraph(FormatVersion.CURRENT));
         Throwable made = toThrowable(failure, codec);
         return hasAllTypes(made, failure) && !hasCredentials(thrown) ? thrown : made;
     }

@@ -98,8 +98,7 @@ record GrowingBody(TaskBody call, ValueCodec codec) implements TaskBody {
             throw new GraphRejectedException(
                     "the operation of a flatMap, a recover or an onCancel returned null; return a task, such as Task.literal(value)");
         }
-        GraphCompiler compiler =
-                new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT);
+        GraphCompiler compiler = new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT);
         for (Object value : referable) {
             compiler.refer(value);
         }

@@ -1,10 +1,10 @@
 package io.akkord.execution.task;
 
-import io.akkord.execution.naming.StableNames;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.code.GraphCode;
+import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.operation.OperationMissingException;
 import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.operation.ResolvedOperation;
@@ -61,7 +61,6 @@ public final class TaskBodies {
         this.code = code;
         this.codec = code.codec();
     }
-
 
     public GraphCode code() {
         return code;
@@ -174,11 +173,15 @@ public final class TaskBodies {
     }
 
     /** A stored graph keeps its meaning. */
-private ResolvedOperation resolve(OperationSpec spec) {
-return code.resolve(ClusterFeature.PROTECTED_OUTPUTS.isIn(codec.graphVersion()) ? spec : spec.withMethodName(new StableNames(codec.loader()).formerMethod(spec.className(), spec.methodName())));
-}
+    private ResolvedOperation resolve(OperationSpec spec) {
+        return code.resolve(
+                GraphFeature.PROTECTED_OUTPUTS.isIn(codec.graphVersion())
+                        ? spec
+                        : spec.withMethodName(
+                                new StableNames(codec.loader()).formerMethod(spec.className(), spec.methodName())));
+    }
 
-private GrowingBody growing(OperationSpec spec) {
+    private GrowingBody growing(OperationSpec spec) {
         return new GrowingBody(new Bodies.Call(resolve(spec), codec), codec);
     }
 

@@ -3,7 +3,7 @@ package io.akkord.execution.value;
 import io.akkord.api.Attributes;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.core.graph.FormerFormats;
 import io.akkord.execution.value.bean.RefusedClasses;
 import io.akkord.execution.value.layout.Classless;
@@ -101,7 +101,7 @@ final class RecordForm {
 
     private static int requiredVersion(RecordComponent added) {
         return Arrays.stream(added.getAnnotation(Added.class).requires())
-                .mapToInt(ClusterFeature::version)
+                .mapToInt(GraphFeature::version)
                 .max()
                 .orElse(0);
     }
@@ -117,7 +117,7 @@ final class RecordForm {
             described[added] = Forms.describe(type, form.shapes[added]);
         }
         return (out, value) -> {
-            int added = form.addedIn(value, out.clusterVersion());
+            int added = form.addedIn(value, out.graphVersion());
             out.enter(form.members);
             out.oneByte(Tags.RECORD);
             out.type(type, added == 0 ? type : described[added], described[added]);
@@ -135,10 +135,10 @@ final class RecordForm {
     }
 
     /** How many of the added components have to be written. */
-    private int addedIn(Object value, int clusterVersion) {
+    private int addedIn(Object value, int graphVersion) {
         int added = shapes.length - 1;
         while (added > 0
-                && (clusterVersion < addedSince[added - 1]
+                && (graphVersion < addedSince[added - 1]
                         || empty(released() + added - 1).equals(get(getters[released() + added - 1], value)))) {
             added--;
         }

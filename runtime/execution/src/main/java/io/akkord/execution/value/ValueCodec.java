@@ -2,8 +2,8 @@ package io.akkord.execution.value;
 
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.GraphFeature;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.instance.ProgramInstances;
@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * them. Equal values have equal bytes in every process, and a decoded value has again the bytes it was decoded from. Functions, resources and
  * other objects of a process are refused; Java serialization is never used.
  *
- * <p>A {@linkplain #forCluster codec with layouts} also writes the names of members, once for each class in a value. Every codec reads
+ * <p>A {@linkplain #forGraph codec with layouts} also writes the names of members, once for each class in a value. Every codec reads
  * them, and so reads values whose classes have changed. Such a value has other bytes when it is encoded again.
  *
  * <p>Safe for use by several threads; a value must not be changed while it is encoded.
@@ -73,10 +72,10 @@ public final class ValueCodec {
     private final boolean writesLayouts;
     private final Converters converters;
 
-    /** Of a codec for {@linkplain #forSharedValues shared values}, the version of the cluster. */
-    private final @Nullable IntSupplier clusterVersion;
+    /** Whether it is a codec for {@linkplain #forSharedValues shared values}. */
+    private final boolean isShared;
 
-    /** The {@link ClusterVersion} that it was made for, or 0 if it was made for none. */
+    /** The {@link FormatVersion} that it was made for, or 0 if it was made for none. */
     private final int version;
 
     /**
@@ -93,18 +92,17 @@ public final class ValueCodec {
         this.converters = new Converters(present, serializers);
         this.instances = ProgramInstances.of(loader);
         this.naming = null;
-        this.clusterVersion = null;
+        this.isShared = false;
         this.version = 0;
         this.writesLayouts = false;
     }
 
-    private ValueCodec(
-            ValueCodec base, @Nullable FunctionNames naming, int version, @Nullable IntSupplier clusterVersion) {
+    private ValueCodec(ValueCodec base, @Nullable FunctionNames naming, int version, boolean isShared) {
         this.instances = base.instances;
         this.converters = base.converters;
-        this.clusterVersion = clusterVersion;
+        this.isShared = isShared;
         this.version = version;
-        this.writesLayouts = ClusterFeature.VALUE_LAYOUTS.isIn(version);
+        this.writesLayouts = GraphFeature.VALUE_LAYOUTS.isIn(version);
         this.classes = base.classes;
         this.present = base.present;
         this.naming = naming;
@@ -120,7 +118,7 @@ public final class ValueCodec {
 
     /** A codec whose {@code encode} also takes a {@link io.akkord.api.Portable} that has not travelled yet. */
     public ValueCodec naming(FunctionNames functions) {
-        return new ValueCodec(this, functions, version, clusterVersion);
+        return new ValueCodec(this, functions, version, isShared);
     }
 
     /** The instances of the codec's class loader. {@code encode} refuses them, because a task would get a copy. */
@@ -128,25 +126,25 @@ public final class ValueCodec {
         return instances;
     }
 
-    /** A codec of the same classes that writes what this {@link ClusterVersion} allows. A new codec writes the oldest format. */
-    public ValueCodec forCluster(int version) {
-        return version == this.version ? this : new ValueCodec(this, naming, version, null);
+    /** A codec of the same classes that writes what this {@link FormatVersion} allows. A new codec writes the oldest format. */
+    public ValueCodec forGraph(int version) {
+        return version == this.version ? this : new ValueCodec(this, naming, version, false);
     }
 
     /**
      * A codec for values that several graphs or clients read. It encodes whole values and states in the oldest format, unless that
-     * would change the value and the cluster has a newer one.
+     * would change the value .
      */
-    public ValueCodec forSharedValues(IntSupplier clusterVersion) {
-        return new ValueCodec(this, naming, ClusterVersion.OLDEST, clusterVersion);
+    public ValueCodec forSharedValues() {
+        return new ValueCodec(this, naming, FormatVersion.OLDEST, true);
     }
 
     /** Returns the version of the graph that it was made for, or the newest one if it was made for none. */
     public int graphVersion() {
-        return version == 0 ? ClusterVersion.NEWEST : version;
+        return version == 0 ? FormatVersion.CURRENT : version;
     }
 
-    /** Whether it writes the formats of {@link ClusterFeature#VALUE_LAYOUTS}. */
+    /** Whether it writes the formats of {@link GraphFeature#VALUE_LAYOUTS}. */
     public boolean writesLayouts() {
         return writesLayouts;
     }
@@ -167,7 +165,7 @@ public final class ValueCodec {
     }
 
     ValueWriter prepare(ValueWriter out) {
-        return out.forCluster(graphVersion()).with(converters);
+        return out.forGraph(graphVersion()).with(converters);
     }
 
     private ValueWriter withLayouts(ValueWriter out) {
@@ -200,23 +198,20 @@ public final class ValueCodec {
 
     /** As {@link #encode(Object, String)}; the path is asked for only if there is a message. */
     public byte[] encode(@Nullable Object value, Supplier<String> path) {
-        return clusterVersion == null
-                ? encode(wholeWriter(), value, path)
-                : encodeShared(this::wholeWriter, value, path);
+        return !isShared ? encode(wholeWriter(), value, path) : encodeShared(this::wholeWriter, value, path);
     }
 
     private byte[] encodeShared(Supplier<ValueWriter> writers, @Nullable Object value, Supplier<String> path) {
         try {
             return encode(writers.get().strict(), value, path);
         } catch (OperationRefusedException inOldestFormat) {
-            return encode(writers.get().forCluster(convertingVersion()), value, path);
+            return encode(writers.get().forGraph(convertingVersion()), value, path);
         }
     }
 
     /** Returns the version that a shared value gets if it needs a converter. */
     private int convertingVersion() {
-        int known = clusterVersion == null ? version : clusterVersion.getAsInt();
-        return ClusterFeature.TYPE_CODECS.isIn(known) ? known : version;
+        return isShared ? GraphFeature.TYPE_CODECS.version() : version;
     }
 
     /** As {@link #encode(Object)} without any converter, so that equal lists and records have the bytes that they always had. */
@@ -228,7 +223,7 @@ public final class ValueCodec {
     public byte[] encodeState(@Nullable Object value, Set<Class<?>> classes) {
         Supplier<ValueWriter> writers =
                 () -> prepare(ValueWriter.keeping(Integer.MAX_VALUE)).forState(classes);
-        return clusterVersion == null
+        return !isShared
                 ? encode(writers.get(), value, () -> rootOf(value))
                 : encodeShared(writers, value, () -> rootOf(value));
     }
@@ -384,7 +379,7 @@ public final class ValueCodec {
         if (copy != null) {
             return copy;
         }
-        ValueCodec exact = forCluster(convertingVersion());
+        ValueCodec exact = forGraph(convertingVersion());
         Optional<byte[]> small = exact.encodeWithoutBlobs(value, SMALL_COPY);
         return small.isPresent() ? decodeOwn(small.get()) : exact.copyInPieces(value);
     }

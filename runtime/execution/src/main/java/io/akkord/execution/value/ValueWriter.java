@@ -1,8 +1,8 @@
 package io.akkord.execution.value;
 
 import io.akkord.api.Portable;
-import io.akkord.api.internal.ClusterFeature;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.api.internal.GraphFeature;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.execution.value.bytes.ByteSink;
@@ -40,7 +40,7 @@ final class ValueWriter extends ByteWriter {
 
     private int depth;
     private Layouts layouts = Layouts.NOWHERE;
-    private int clusterVersion = ClusterVersion.NEWEST;
+    private int graphVersion = FormatVersion.CURRENT;
     private boolean keepsRules = true;
     private boolean converts = true;
     private boolean isStrict;
@@ -75,10 +75,10 @@ final class ValueWriter extends ByteWriter {
         return new ValueWriter(drain);
     }
 
-    ValueWriter forCluster(int version) {
-        clusterVersion = version;
-        keepsRules = ClusterFeature.REPLAYABLE_COLLECTIONS.isIn(version);
-        converts = ClusterFeature.TYPE_CODECS.isIn(version);
+    ValueWriter forGraph(int version) {
+        graphVersion = version;
+        keepsRules = GraphFeature.REPLAYABLE_COLLECTIONS.isIn(version);
+        converts = GraphFeature.TYPE_CODECS.isIn(version);
         return this;
     }
 
@@ -179,8 +179,8 @@ final class ValueWriter extends ByteWriter {
         return false;
     }
 
-    int clusterVersion() {
-        return clusterVersion;
+    int graphVersion() {
+        return graphVersion;
     }
 
     ValueWriter with(Layouts place) {
@@ -209,7 +209,7 @@ final class ValueWriter extends ByteWriter {
     /** Writes a value into a new writer, so that it can be read without what stands before it here. */
     ValueWriter apart(@Nullable Object value, ValueWriter own) {
         own.layouts = layouts == Layouts.AT_FIRST_USE && libraryDepth == 0 ? layouts : Layouts.NOWHERE;
-        own.forCluster(clusterVersion);
+        own.forGraph(graphVersion);
         own.converters = converters;
         own.isStrict = isStrict;
         own.depth = depth;

@@ -81,8 +81,9 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
             if (digest.size() > EncodedValue.MOST_IN_ARRAY
                     && !codec.writesLayouts()
                     && (place != Completions.HELD || isParts || !measure.files().isEmpty())) {
-                throw new OperationRefusedException("the result has " + digest.size()
-                        + " bytes, and a graph that release 0.2 has stored allows 2 GiB; split it across several tasks, or submit a new graph");
+                throw new OperationRefusedException(
+                        "the result has " + digest.size()
+                                + " bytes, and a graph that release 0.2 has stored allows 2 GiB; split it across several tasks, or submit a new graph");
             }
             return new Encoded(value, digest.size(), digest.crc32c(), place, NOT_INLINE, measure.files());
         }

@@ -85,7 +85,6 @@ public abstract class WorkerEffects implements WorkerPort, GatedTasks.Host {
                 .orElse(List.of());
     }
 
-
     @Override
     public Map<String, String> storeWaits() {
         return worker.storeWaits().reasons();

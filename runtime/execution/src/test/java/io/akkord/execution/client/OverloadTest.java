@@ -102,7 +102,6 @@ class OverloadTest {
         assertFailed(sent, "the limit");
     }
 
-
     private static final class Time implements ClientRuntime {
         private record Due(long nanos, Runnable action) {}
 
@@ -209,7 +208,6 @@ class OverloadTest {
         public boolean isAlone() {
             return false;
         }
-
 
         @Override
         public String describe() {

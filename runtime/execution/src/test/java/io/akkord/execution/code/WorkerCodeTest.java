@@ -9,7 +9,7 @@ import io.akkord.api.Task;
 import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.attribute.AttributeKeys;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.allow.AllowList;
@@ -261,7 +261,7 @@ class WorkerCodeTest {
         ProgramCode program = sent(compiled(1));
         for (ProgramCode each : List.of(program, ProgramCode.NONE)) {
             assertThat(worker().of(each).codec().writesLayouts()).isFalse();
-            assertThat(worker().of(each.reading(ClusterVersion.NEWEST)).codec().writesLayouts())
+            assertThat(worker().of(each.reading(FormatVersion.CURRENT)).codec().writesLayouts())
                     .isTrue();
         }
     }

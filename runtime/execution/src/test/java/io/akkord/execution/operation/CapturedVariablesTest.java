@@ -52,7 +52,7 @@ class CapturedVariablesTest {
         Object function = holder.getDeclaringClass()
                 .getMethod(lambda, holder)
                 .invoke(null, holder.getConstructor().newInstance());
-        new OperationEncoder(new ValueCodec(AllowList.everything(), loader).forCluster(version))
+        new OperationEncoder(new ValueCodec(AllowList.everything(), loader).forGraph(version))
                 .operation((Operation) function, Task.Kind.CALL);
     }
 

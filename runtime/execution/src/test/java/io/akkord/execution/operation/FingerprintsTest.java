@@ -7,8 +7,8 @@ import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
 import io.akkord.api.internal.reference.UnreadableClassError;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CodeFingerprint;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
@@ -122,8 +122,9 @@ class FingerprintsTest {
         }
 
         OperationSpec spec(String operation) throws ReflectiveOperationException {
-            Operation function = (Operation) loader.loadClass("Shop").getMethod(operation).invoke(null);
-return new OperationEncoder(codec).operation(function, Task.Kind.CALL);
+            Operation function =
+                    (Operation) loader.loadClass("Shop").getMethod(operation).invoke(null);
+            return new OperationEncoder(codec).operation(function, Task.Kind.CALL);
         }
     }
 
@@ -221,7 +222,7 @@ return new OperationEncoder(codec).operation(function, Task.Kind.CALL);
     void aLambdaWithTheFingerprintOfItsClassFileIsKnownOnlyWhileThatIsTheSame() throws Throwable {
         Build before = build(Map.of());
         Build after = withUnrelatedEdits();
-        OperationSpec stored = before.spec("lambda", ClusterVersion.OLDEST);
+        OperationSpec stored = before.spec("lambda", FormatVersion.OLDEST);
 
         assertThat(before.resolver().verify(stored)).isEmpty();
         assertThat(before.resolver().stableName(stored))
@@ -248,7 +249,7 @@ return new OperationEncoder(codec).operation(function, Task.Kind.CALL);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {ClusterVersion.OLDEST, 3, 4})
+    @ValueSource(ints = {FormatVersion.OLDEST, 3, 4})
     void anEditedLambdaOfAnyVersionHasCandidatesAndTheChosenOneRuns(int version) throws Throwable {
         OperationSpec stored = build(Map.of()).spec("lambda", version);
         Build after = build(Map.of(1, "if (Boolean.getBoolean(\"never\")) return amount -> \"another\";", 2, "5"));

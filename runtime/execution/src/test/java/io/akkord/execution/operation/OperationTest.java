@@ -174,7 +174,7 @@ class OperationTest {
     @Test
     void theSameReferenceIsResolvedOnce() {
         Operation1<Integer, Integer> operation = OperationTest::twice;
-        
+
         assertThat(encoder.operation(operation, Task.Kind.FOLD).kind()).isEqualTo(OperationSpec.Kind.FOLD);
         assertThat(resolver.resolve(encode(operation))).isSameAs(resolver.resolve(encode(operation)));
         Operation1<Vector, Vector> one = new Scale(1);
@@ -291,8 +291,8 @@ class OperationTest {
     @Test
     void whatIsMissingIsNamedWithWhatToDo() {
         Operation1<Integer, Integer> operation = a -> a + 1;
-OperationSpec spec = encode(operation).withFingerprint(Fingerprints.of(OperationTest.class));
-assertThatThrownBy(() -> resolver.resolve(renamed(spec, "com.acme.Gone", "f")))
+        OperationSpec spec = encode(operation).withFingerprint(Fingerprints.of(OperationTest.class));
+        assertThatThrownBy(() -> resolver.resolve(renamed(spec, "com.acme.Gone", "f")))
                 .isInstanceOf(OperationMissingException.class)
                 .hasMessageContaining("class com.acme.Gone")
                 .hasMessageContaining("akkord node --classpath");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class BackReferencesTest {
 
     private final ValueCodec codec =
-            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forCluster(4);
+            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(4);
 
     static final class Order {
         @JsonManagedReference
@@ -110,8 +110,8 @@ class BackReferencesTest {
         Folder root = new Folder();
         root.add();
 
-        assertThatThrownBy(() -> codec.forCluster(3).encode(root)).isInstanceOf(OperationRefusedException.class);
-        assertThatThrownBy(() -> codec.forCluster(3).encode(order())).isInstanceOf(OperationRefusedException.class);
+        assertThatThrownBy(() -> codec.forGraph(3).encode(root)).isInstanceOf(OperationRefusedException.class);
+        assertThatThrownBy(() -> codec.forGraph(3).encode(order())).isInstanceOf(OperationRefusedException.class);
     }
 
     @Test

@@ -8,8 +8,8 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.Parts;
 import io.akkord.api.Task;
 import io.akkord.api.internal.memory.DiskReserve;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentComparison;
 import io.akkord.core.graph.compiler.GraphCompiler;
@@ -133,7 +133,7 @@ class ChangedClassesTest {
         }
 
         ValueCodec codec() {
-            return oldest.forCluster(ClusterVersion.NEWEST);
+            return oldest.forGraph(FormatVersion.CURRENT);
         }
 
         Object make(String what) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class CollectionRulesTest {
 
     private final ValueCodec codec =
-            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forCluster(4);
+            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(4);
 
     static final class Latest extends LinkedHashMap<String, Integer> {
         @Override
@@ -262,12 +262,12 @@ class CollectionRulesTest {
                 Collections.singleton("key"),
                 holding(filled(new LinkedHashMap<>())));
 
-        assertThat(codec.encode(plain)).isEqualTo(codec.forCluster(3).encode(plain));
+        assertThat(codec.encode(plain)).isEqualTo(codec.forGraph(3).encode(plain));
     }
 
     @Test
     void olderGraphsGetTheElementsAsTheyDidBefore() {
-        ValueCodec older = codec.forCluster(3);
+        ValueCodec older = codec.forGraph(3);
         byte[] plain = older.encode(filled(new LinkedHashMap<>()));
 
         assertThat(older.encode(ignoringCase())).isEqualTo(plain);

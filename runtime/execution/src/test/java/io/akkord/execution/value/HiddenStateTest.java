@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class HiddenStateTest {
 
     private final ValueCodec codec =
-            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forCluster(4);
+            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(4);
 
     static final class Level {
         static final Level HIGH = new Level("high");

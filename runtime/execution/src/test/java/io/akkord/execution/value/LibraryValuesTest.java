@@ -59,9 +59,9 @@ class LibraryValuesTest {
 
     /** No class of a library is on its list. */
     private final ValueCodec codec =
-            new ValueCodec(AllowList.of(List.of(LibraryValuesTest.class.getName())), LOADER).forCluster(4);
+            new ValueCodec(AllowList.of(List.of(LibraryValuesTest.class.getName())), LOADER).forGraph(4);
 
-    private final ValueCodec released = new ValueCodec(AllowList.everything(), LOADER).forCluster(3);
+    private final ValueCodec released = new ValueCodec(AllowList.everything(), LOADER).forGraph(3);
 
     record Basket(ImmutableList<String> items) {}
 
@@ -239,13 +239,11 @@ class LibraryValuesTest {
     }
 
     @Test
-    void aSharedValueGetsANewFormatOnlyIfItNeedsOneAndTheClusterHasIt() {
-        ValueCodec shared = codec.forSharedValues(() -> 4);
+    void aSharedValueGetsANewFormatOnlyIfItNeedsOne() {
+        ValueCodec shared = codec.forSharedValues();
 
         assertThat(shared.encode(ImmutableList.of("a"))).isEqualTo(released.encode(List.of("a")));
         assertThat(all()).allMatch(value -> value.equals(shared.decode(shared.encode(value))));
-        assertThatThrownBy(() -> codec.forSharedValues(() -> 3).encode(Option.empty()))
-                .hasMessageContaining("submit a new graph");
     }
 
     @Test

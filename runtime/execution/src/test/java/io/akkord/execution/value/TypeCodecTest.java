@@ -69,7 +69,7 @@ class TypeCodecTest {
     }
 
     private ValueCodec codec(String... codecs) throws IOException {
-        return new ValueCodec(AllowList.everything(), registering(codecs)).forCluster(4);
+        return new ValueCodec(AllowList.everything(), registering(codecs)).forGraph(4);
     }
 
     @Test
@@ -127,7 +127,7 @@ class TypeCodecTest {
 
     @Test
     void anOlderGraphGetsNoNewFormat() {
-        assertThatThrownBy(() -> codec(Formats.class.getName()).forCluster(3).encode(format("yyyy")))
+        assertThatThrownBy(() -> codec(Formats.class.getName()).forGraph(3).encode(format("yyyy")))
                 .hasMessageContaining("submit a new graph");
     }
 }

@@ -44,24 +44,23 @@ final class SimCatalogue implements CatalogueHost {
     }
 
     void start() {
-        
-            List<String> open = new ArrayList<>();
-            Map<String, CatalogueState.Closed> ended = new LinkedHashMap<>();
-            cluster.graphs()
-                    .histories()
-                    .forEach((name, millis) ->
-                            ended.put(name, new CatalogueState.Closed(GraphStatus.State.COMPLETED.name(), millis)));
-            for (World world : cluster.worlds()) {
-                GraphView graph = world.journal().replay().view();
-                if (graph.isEnded()) {
-                    ended.put(
-                            world.name(),
-                            new CatalogueState.Closed(String.valueOf(graph.outcome()), graph.endedMillis()));
-                } else if (graph.isSubmitted()) {
-                    open.add(world.name());
-                }
+
+        List<String> open = new ArrayList<>();
+        Map<String, CatalogueState.Closed> ended = new LinkedHashMap<>();
+        cluster.graphs()
+                .histories()
+                .forEach((name, millis) ->
+                        ended.put(name, new CatalogueState.Closed(GraphStatus.State.COMPLETED.name(), millis)));
+        for (World world : cluster.worlds()) {
+            GraphView graph = world.journal().replay().view();
+            if (graph.isEnded()) {
+                ended.put(
+                        world.name(), new CatalogueState.Closed(String.valueOf(graph.outcome()), graph.endedMillis()));
+            } else if (graph.isSubmitted()) {
+                open.add(world.name());
             }
-            catalogue.load(open, ended);
+        }
+        catalogue.load(open, ended);
         catalogue.start();
     }
 
@@ -124,7 +123,7 @@ final class SimCatalogue implements CatalogueHost {
     @Override
     public void lookUp(List<GraphId> graphs, Consumer<List<RestingGraph>> then) {
         List<RestingGraph> found = graphs.stream()
-                .filter(id -> state.isIndexed() && cluster.hasWorld(id.value()))
+                .filter(id -> cluster.hasWorld(id.value()))
                 .flatMap(id -> RestingGraph.of(
                         id, cluster.world(id.value()).journal().replay().view())
                         .stream())

@@ -144,7 +144,6 @@ public final class SimCluster {
         return plan.isExact() ? exact : dice.nanos(mean);
     }
 
-
     /** Sets the pools and quotas of the coordinators that start from now on. */
     public void configure(Pools configured, Users listed) {
         pools = configured;

@@ -1,6 +1,5 @@
 package io.akkord.simulation.cluster;
 
-import java.util.Map;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.graph.OperationSpec;
@@ -16,6 +15,7 @@ import io.akkord.simulation.workflow.Workflow;
 import io.akkord.simulation.workflow.WorkflowRules;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -110,9 +110,12 @@ final class SimCode {
     private void acceptIfAsked(ClientReply reply) {
         if (reply instanceof ClientReply.Status told
                 && told.status().message().orElse("").contains(WORD)) {
-long request = world.time().now();
+            long request = world.time().now();
             world.time()
-                    .after(0, () -> world.requests().ask(client -> new GraphCommand.AcceptCode(request, Map.of(), "somebody", client)));
+                    .after(
+                            0,
+                            () -> world.requests()
+                                    .ask(client -> new GraphCommand.AcceptCode(request, Map.of(), "somebody", client)));
         }
     }
 

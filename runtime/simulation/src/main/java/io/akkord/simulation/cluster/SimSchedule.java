@@ -40,13 +40,13 @@ final class SimSchedule {
     void set(String cron) {
         byte[] work = {1};
         if (!usesPolicies) {
-            world.requests().ask(client -> new GraphCommand.SetSchedule(cron, "Z", Schedule.Overlap.ALLOW, 0, work, client));
+            world.requests()
+                    .ask(client -> new GraphCommand.SetSchedule(cron, "Z", Schedule.Overlap.ALLOW, 0, work, client));
             return;
         }
         Schedule.Overlap overlap = dice.oneOf(List.of(Schedule.Overlap.values()));
         long catchUp = dice.oneOf(0, 10_000);
-        world.requests()
-                .ask(client -> new GraphCommand.SetSchedule(cron, "Z", overlap, catchUp, work, client));
+        world.requests().ask(client -> new GraphCommand.SetSchedule(cron, "Z", overlap, catchUp, work, client));
         // Some requests are repetitions.
         long request = dice.chance(0.7) ? ++requests : requests;
         long now = world.time().wallMillis();

@@ -232,7 +232,6 @@ public final class SimSupervisor implements SupervisorHost, SupervisorMailbox.Ow
         return storage;
     }
 
-
     @Override
     public Recipient<GraphCommand> self() {
         return self;

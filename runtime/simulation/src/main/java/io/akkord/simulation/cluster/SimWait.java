@@ -54,7 +54,7 @@ record SimWait(long number, int calls, Tasks.@Nullable Manner manner, SimReplay 
 
     private static void limit(World world, SimWorker worker, TaskRow row, ToSupervisor.Called called) {
         long limit = world.dice().nanos(world.dice().oneOf(SimRandom.MICRO, 20 * SimRandom.MILLI, SimRandom.SECOND));
-         if (limit < SimRandom.MILLI) {
+        if (limit < SimRandom.MILLI) {
             worker.core().tells(row, new ToSupervisor.Withdrawn(called));
         } else {
             worker.core().tells(row, new ToSupervisor.Limited(called, limit / SimRandom.MILLI));

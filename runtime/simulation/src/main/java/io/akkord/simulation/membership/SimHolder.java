@@ -59,7 +59,7 @@ final class SimHolder {
                 () -> run.table.renew(own),
                 written -> ask(
                         run.table::rows,
-                        rows -> carryOut(rules.renewed(rows, true, now()).iterator(), own)));
+                        rows -> carryOut(rules.renewed(rows, now()).iterator(), own)));
     }
 
     private GossipView gossip() {

@@ -138,7 +138,6 @@ public record Plan(
         return checksAll() && pace == Pace.LIVELY && seed % 7 == 3;
     }
 
-
     public boolean isExact() {
         return pace == Pace.EXACT;
     }

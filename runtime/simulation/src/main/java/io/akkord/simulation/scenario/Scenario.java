@@ -108,9 +108,7 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
 
     /** Whether tasks read exchanges. */
     boolean hasExchanges() {
-        return hasParts()
-                
-                && diceOf(plan.seed(), 0xE8C4AL).chance(0.7);
+        return hasParts() && diceOf(plan.seed(), 0xE8C4AL).chance(0.7);
     }
 
     /** Whether many tasks share a limit: in a sixteenth of the seeds, but not where they could wait for each other. */

@@ -95,7 +95,9 @@ final class SimMethod implements BodyWait.Suspended {
         if (next != null) {
             return call(next, tell);
         }
-        return replay.end(thrown == null ? Deviation.RETURNS : Deviation.THROWS).map(this::asking).orElseGet(this::end);
+        return replay.end(thrown == null ? Deviation.RETURNS : Deviation.THROWS)
+                .map(this::asking)
+                .orElseGet(this::end);
     }
 
     /** The first try of a method with a retry policy fails at its end. */

@@ -1,7 +1,7 @@
 package io.akkord.simulation.workflow;
 
-import io.akkord.core.message.Deviation;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.message.Deviation;
 import io.akkord.core.message.EarlierCall;
 import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
@@ -49,7 +49,7 @@ public final class SimReplay {
 
     /** What the body sends in order to make a call: the call itself, or first a report that the replay has left out others. */
     public ToSupervisor call(byte[] call) {
-        
+
         int place = placeOf(call);
         if (place >= 0) {
             unmatched.clear(place);

@@ -4,8 +4,8 @@ import io.akkord.api.Awaited;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.WaitTimeoutException;
 import io.akkord.core.graph.AwaitedCodec;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
@@ -45,7 +45,7 @@ public final class Workflow implements Tasks {
         this.submitted = Steps.compile(
                 programs.outputs(),
                 dice.chance(0.3)
-                        ? new ProgramCode("submitted", "", List.of()).reading(ClusterVersion.NEWEST)
+                        ? new ProgramCode("submitted", "", List.of()).reading(FormatVersion.CURRENT)
                         : ProgramCode.NONE);
         growth.append(submitted);
     }

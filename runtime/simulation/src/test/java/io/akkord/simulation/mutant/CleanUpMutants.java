@@ -102,7 +102,12 @@ final class CleanUpMutants {
         public ToWorker taken(String workerId, ToWorker message) {
             return message instanceof ToWorker.OpenGraph open
                     ? new ToWorker.OpenGraph(
-                            open.yourNumber(), open.ordering(), open.weight(), open.anew(), open.life() + resumptions, open.submittedMillis())
+                            open.yourNumber(),
+                            open.ordering(),
+                            open.weight(),
+                            open.anew(),
+                            open.life() + resumptions,
+                            open.submittedMillis())
                     : message;
         }
     }

@@ -105,7 +105,7 @@ final class WorkflowMutants {
                 new Mutant("forgotten-name", "a name is freed together with its history", () -> new Seams() {
                     @Override
                     public RetentionPolicy retention(RetentionPolicy configured) {
-                        return configured.withoutNames();
+                        return new RetentionPolicy(configured.keepGraphs(), configured.keepMillis(), 0);
                     }
                 }),
                 new Mutant("pruned-failure", "a failed graph is pruned like any other", () -> new Seams() {

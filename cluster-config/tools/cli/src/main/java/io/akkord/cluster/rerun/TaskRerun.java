@@ -53,7 +53,7 @@ public final class TaskRerun {
         ValueCodec oldest = new ValueCodec(AllowList.everything(), classes);
         this.codec = graph.operationCount() == 0
                 ? oldest
-                : oldest.forCluster(graph.operationAt(0).program().readableVersion());
+                : oldest.forGraph(graph.operationAt(0).program().graphVersion());
         this.bodies = new TaskBodies(new OperationResolver(AllowList.everything(), classes, oldest), codec);
         List<OperationSpec> operations = new ArrayList<>();
         for (int row = 0; row < graph.operationCount(); row++) {

@@ -61,8 +61,8 @@ public final class Zarr {
         ArrayFile path = ArrayFile.of(directory);
         try {
             StagedZarr.requireWritable(path, true);
-path.resolve(SECOND).delete();
-path.resolve(THIRD).delete();
+            path.resolve(SECOND).delete();
+            path.resolve(THIRD).delete();
             return directory;
         } catch (IOException e) {
             throw path.notSaved(e);

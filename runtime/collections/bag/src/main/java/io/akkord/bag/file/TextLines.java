@@ -3,7 +3,7 @@ package io.akkord.bag.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.bag.flow.StageScope;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record TextLines(
         String charset,
-        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Boolean> explicitUtf8) implements Format<String> {
+        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Boolean> explicitUtf8) implements Format<String> {
     public static final TextLines DETECTED = new TextLines(UTF_8.name(), Optional.empty());
 
     public static TextLines in(Charset charset) {

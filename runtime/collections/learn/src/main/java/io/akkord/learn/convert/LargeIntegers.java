@@ -1,7 +1,7 @@
 package io.akkord.learn.convert;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.array.Block;
 import io.akkord.array.DType;
 import io.akkord.learn.data.Rows;
@@ -45,7 +45,7 @@ public record LargeIntegers(Map<String, List<String>> values) {
                 .map(each -> Task.combine(LargeIntegers::read, columns, each))
                 .toList();
         return Task.combine(LargeIntegers::mark, Task.reduce(found, 8, LargeIntegers::plus), stored)
-                .before(ClusterFeature.REVISED_LEARNERS, () -> stored);
+                .before(GraphFeature.REVISED_LEARNERS, () -> stored);
     }
 
     private static List<Integer> candidates(FeatureColumns features) {

@@ -5,7 +5,7 @@ import io.akkord.api.Parts;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -129,7 +129,7 @@ public record Dataset(
                     Task<Examples> dense = transforms.isEmpty() ? read : Task.combine(Dataset::transformed, self, read);
                     return sparse
                             ? Task.combine(Dataset::transformedSparsely, self, read)
-                                    .before(ClusterFeature.SPARSE_DATASETS, () -> dense)
+                                    .before(GraphFeature.SPARSE_DATASETS, () -> dense)
                             : dense;
                 })
                 .toList();

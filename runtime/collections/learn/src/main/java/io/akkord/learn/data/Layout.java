@@ -1,7 +1,7 @@
 package io.akkord.learn.data;
 
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +30,7 @@ public record Layout(
         List<String> names,
         List<String> texts,
         @Added Optional<Map<String, String>> times,
-        @Added(requires = ClusterFeature.IMAGE_VALUES) Optional<Integer> imageBits) {
+        @Added(requires = GraphFeature.IMAGE_VALUES) Optional<Integer> imageBits) {
 
     /** Creates a layout whose images, if it has any, keep all their bits. */
     public Layout(List<Integer> shape, List<String> names, List<String> texts, Optional<Map<String, String>> times) {

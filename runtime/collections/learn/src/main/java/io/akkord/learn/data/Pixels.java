@@ -1,7 +1,7 @@
 package io.akkord.learn.data;
 
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.image.Image;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
@@ -20,7 +20,7 @@ public record Pixels(
         int channels,
         int height,
         int width,
-        @Added(requires = ClusterFeature.IMAGE_VALUES) Optional<Integer> imageBits) {
+        @Added(requires = GraphFeature.IMAGE_VALUES) Optional<Integer> imageBits) {
 
     private static final double WHITE = 255;
 

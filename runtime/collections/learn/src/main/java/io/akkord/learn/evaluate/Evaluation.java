@@ -2,7 +2,7 @@ package io.akkord.learn.evaluate;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.ClassWeighting;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
@@ -102,7 +102,7 @@ public record Evaluation(
         return test.isSparse()
                 ? scoring.evaluate(Task.call(Judge::of, test), model, partitions)
                         .checkpointed()
-                        .before(ClusterFeature.REVISED_LEARNERS, () -> direct)
+                        .before(GraphFeature.REVISED_LEARNERS, () -> direct)
                 : direct;
     }
 

@@ -1,7 +1,7 @@
 package io.akkord.learn.fitting;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.internal.compat.FormerTrainings;
 import io.akkord.learn.model.Learner;
@@ -29,9 +29,7 @@ public final class FormerLearners {
      * @param stored the learner without the {@linkplain UnsetOption#explicit explicit values}, which that release lacks
      */
     public static Task<Model> withStoredOptions(Task<Model> present, Learner learner, Learner stored, Dataset data) {
-        return learner.equals(stored)
-                ? present
-                : present.before(ClusterFeature.EXPLICIT_OPTIONS, () -> stored.fit(data));
+        return learner.equals(stored) ? present : present.before(GraphFeature.EXPLICIT_OPTIONS, () -> stored.fit(data));
     }
 
     /**
@@ -40,7 +38,7 @@ public final class FormerLearners {
      * @param learner its name for the log, as in "a forest"
      */
     public static Task<Model> superseded(String learner, Task<Model> present, Supplier<Task<Model>> former) {
-        return present.before(ClusterFeature.REVISED_LEARNERS, () -> {
+        return present.before(GraphFeature.REVISED_LEARNERS, () -> {
             if (REPORTED.add(learner)) {
                 LOG.log(
                         System.Logger.Level.WARNING,

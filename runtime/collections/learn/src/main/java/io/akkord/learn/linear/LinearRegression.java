@@ -1,7 +1,7 @@
 package io.akkord.learn.linear;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.fitting.Require;
@@ -63,7 +63,7 @@ public record LinearRegression(double penalty) implements Learner {
                 training.fit(data, List.of(SquaredError.of(data, 0)), LinearTraining.usualShardBytes(data));
         return Task.combine(LinearRegression::modelOf, Task.literal(data), fit)
                 .checkpointed()
-                .before(ClusterFeature.REVISED_LEARNERS, () -> decomposed(data));
+                .before(GraphFeature.REVISED_LEARNERS, () -> decomposed(data));
     }
 
     /** Builds the model from an iterative solution. This method is public only so that workers can call it. */

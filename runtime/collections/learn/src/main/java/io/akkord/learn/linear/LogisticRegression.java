@@ -2,7 +2,7 @@ package io.akkord.learn.linear;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.fitting.DatasetShards;
@@ -41,7 +41,7 @@ public record LogisticRegression(
         double tolerance,
         int passes,
         long pileBytes,
-        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes)
+        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes)
         implements Learner {
 
     private static final double USUAL_TOLERANCE = 1e-7;
@@ -131,7 +131,7 @@ public record LogisticRegression(
                 .checkpointed();
         model = FormerLearners.withStoredOptions(
                 model, this, new LogisticRegression(cost, tolerance, passes, pileBytes), data);
-        return model.before(ClusterFeature.REVISED_LEARNERS, () -> FormerLearners.fit(this, data));
+        return model.before(GraphFeature.REVISED_LEARNERS, () -> FormerLearners.fit(this, data));
     }
 
     /** Builds the model from the solver's result. This method is public only so that workers can call it. */

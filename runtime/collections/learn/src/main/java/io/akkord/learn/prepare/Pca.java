@@ -1,7 +1,7 @@
 package io.akkord.learn.prepare;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.array.Block;
 import io.akkord.array.Chunks;
 import io.akkord.array.Create;
@@ -73,7 +73,7 @@ public record Pca(int count) implements Preparation {
                     + " MiB for each; fit it to data.sample(...), or give fewer features or components");
         }
         return Task.combine(Pca::iterated, Task.literal(this), Task.literal(data), Task.gather(data.sparseTasks()))
-                .before(ClusterFeature.SPARSE_DATASETS, () -> decomposed(data));
+                .before(GraphFeature.SPARSE_DATASETS, () -> decomposed(data));
     }
 
     /**

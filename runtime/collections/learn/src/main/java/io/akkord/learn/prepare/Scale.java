@@ -2,7 +2,7 @@ package io.akkord.learn.prepare;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.prepare.fitted.Feature;
@@ -42,6 +42,6 @@ public record Scale(@Added Optional<List<String>> columns) implements Preparatio
         }
         Feature.choose(data.layout(), columns);
         Task<Transform> some = Task.combine(Scaling::ofColumns, given, moments, Task.literal(columns));
-        return columns.isEmpty() ? some.before(ClusterFeature.REVISED_LEARNERS, () -> all) : some;
+        return columns.isEmpty() ? some.before(GraphFeature.REVISED_LEARNERS, () -> all) : some;
     }
 }

@@ -1,7 +1,7 @@
 package io.akkord.learn.prepare;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Transform;
@@ -41,7 +41,7 @@ public record Words(String column, int vocabulary) implements Preparation {
                         text,
                         Task.literal(vocabulary),
                         WordStatistics.ofAll(data, text))
-                .before(ClusterFeature.SPARSE_DATASETS, () -> former(data, text));
+                .before(GraphFeature.SPARSE_DATASETS, () -> former(data, text));
     }
 
     private Task<Transform> former(Dataset data, Task<Feature> text) {

@@ -2,7 +2,7 @@ package io.akkord.learn.svm;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.fitting.FormerLearners;
@@ -37,7 +37,7 @@ public record LinearSvm(
         double epsilon,
         long pileBytes,
         long seed,
-        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes)
+        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes)
         implements Learner {
 
     private static final String NAME = "a linear vector machine";

@@ -2,7 +2,7 @@ package io.akkord.learn.svm;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Needs;
@@ -49,7 +49,7 @@ public record Svm(
         boolean hasProbabilities,
         int pileRows,
         long seed,
-        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Integer> explicitShardRows)
+        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Integer> explicitShardRows)
         implements Learner {
 
     private static final System.Logger LOG = System.getLogger(Svm.class.getName());

@@ -2,7 +2,7 @@ package io.akkord.learn.tree;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Needs;
 import io.akkord.learn.data.Split;
@@ -59,8 +59,8 @@ public record Boosting(
         long pileBytes,
         long seed,
         @Added Optional<BoostingOptions> options,
-        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes,
-        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Integer> explicitStretch)
+        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes,
+        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Integer> explicitStretch)
         implements Learner {
 
     private static final System.Logger LOG = System.getLogger(Boosting.class.getName());

@@ -2,7 +2,7 @@ package io.akkord.learn.tree;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.fitting.FormerLearners;
@@ -48,7 +48,7 @@ public record Forest(
         long pileBytes,
         long seed,
         @Added Optional<Integer> leaves,
-        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes)
+        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes)
         implements Learner {
 
     /** The lowest limit that is chosen by default. */

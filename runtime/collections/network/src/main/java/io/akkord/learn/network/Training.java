@@ -3,7 +3,7 @@ package io.akkord.learn.network;
 import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Shuffle;
@@ -24,7 +24,7 @@ public final class Training {
 
     static Task<Model> of(Network network, Dataset data) {
         return data.isSparse()
-                ? graph(network, data, true).before(ClusterFeature.SPARSE_DATASETS, () -> graph(network, data, false))
+                ? graph(network, data, true).before(GraphFeature.SPARSE_DATASETS, () -> graph(network, data, false))
                 : graph(network, data, false);
     }
 

@@ -28,7 +28,7 @@ final class StoredTypes {
 
     /**
      * Returns the expression that Parquet stores for a value. It fails for a value that Parquet might change, which only
-     * graphs of an earlier cluster version store in this way.
+     * graphs of an earlier release store in this way.
      */
     static String stored(String value, String type) {
         String cast = Sql.cast(value, of(type));

@@ -1,7 +1,7 @@
 package io.akkord.table.query;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.internal.scan.Selection;
 import io.akkord.table.plan.Definition;
@@ -55,7 +55,7 @@ final class Definitions {
         Task<Planner.Answer> once = Task.combine(Planner::plan, request, Task.gather(listings));
         return adapts
                 ? Task.combine(Planner::planAdaptively, request, Task.gather(listings))
-                        .before(ClusterFeature.ADAPTIVE_QUERIES, () -> once)
+                        .before(GraphFeature.ADAPTIVE_QUERIES, () -> once)
                 : once;
     }
 

@@ -2,7 +2,7 @@ package io.akkord.table.query;
 
 import io.akkord.api.Parts;
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.DatabaseFile;
 import io.akkord.table.engine.Partition;
@@ -62,7 +62,7 @@ final class StageGraph {
                 lossless instanceof Lossless
                         ? task -> newest.apply(task)
                                 .before(
-                                        ClusterFeature.TABLE_SHUFFLE,
+                                        GraphFeature.TABLE_SHUFFLE,
                                         () -> calls(stage, sink).apply(task))
                         : newest);
     }
@@ -85,7 +85,7 @@ final class StageGraph {
         }
         IntFunction<Task<Parts<Partition>>> scattered = calls(stage, new Scatter(stage.buckets()));
         return settled(
-                stage, task -> scattered.apply(task).before(ClusterFeature.TABLE_SHUFFLE, () -> asFiles.apply(task)));
+                stage, task -> scattered.apply(task).before(GraphFeature.TABLE_SHUFFLE, () -> asFiles.apply(task)));
     }
 
     private <R> IntFunction<Task<R>> calls(Stage stage, Sink<R> sink) {

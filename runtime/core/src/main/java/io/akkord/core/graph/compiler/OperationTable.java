@@ -72,7 +72,7 @@ final class OperationTable {
     }
 
     private int rowOf(Task<?> task, Choice choice) {
-        
+
         OperationSpec.Kind kind = OperationSpec.Kind.valueOf(choice.name());
         return intern(task.operation()
                 .map(handler -> encoder.operation(handler, Task.Kind.GROW).withKind(kind))
@@ -80,7 +80,7 @@ final class OperationTable {
     }
 
     private int rowOfGrowingFromParts(Task<?> task) {
-        
+
         return intern(encoder.operation(task.operation().orElseThrow(), Task.Kind.GROW)
                 .withKind(OperationSpec.Kind.GROW_FROM_PARTS));
     }

@@ -18,7 +18,6 @@ final class OptionsTable {
     private final ContentIndex contents = new ContentIndex();
     private int last;
 
-
     int rowOf(TaskOptions options) {
         if (rows.isEmpty()) {
             add(options);
@@ -29,7 +28,7 @@ final class OptionsTable {
     }
 
     private int add(TaskOptions options) {
-        
+
         rows.add(options);
         PackedWriter out = new PackedWriter();
         TableCodec.write(out, options);

@@ -1,8 +1,8 @@
 package io.akkord.core.graph.compiler;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
 import io.akkord.api.internal.ExchangeInputs;
+import io.akkord.api.internal.GraphFeature;
 import java.util.IdentityHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ final class Supersessions {
         this.encoder = encoder;
     }
 
-    /** Returns the inputs to compile. Without {@link ClusterFeature#EXCHANGES}, an exchange has an edge for each pair. */
+    /** Returns the inputs to compile. Without {@link GraphFeature#EXCHANGES}, an exchange has an edge for each pair. */
     List<Task<?>> inputsOf(Task<?> task) {
         return readsExchange(task) ? ((ExchangeInputs) task.inputs()).compact() : task.inputs();
     }
@@ -32,7 +32,7 @@ final class Supersessions {
         }
         if (keepsExchanges == null) {
 
-            keepsExchanges = ClusterFeature.EXCHANGES.isIn(encoder.graphVersion());
+            keepsExchanges = GraphFeature.EXCHANGES.isIn(encoder.graphVersion());
         }
         return keepsExchanges;
     }

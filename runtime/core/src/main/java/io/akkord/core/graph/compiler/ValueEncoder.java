@@ -2,7 +2,7 @@ package io.akkord.core.graph.compiler;
 
 import io.akkord.api.Operation;
 import io.akkord.api.Task;
-import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import java.util.function.Supplier;
@@ -39,10 +39,9 @@ public interface ValueEncoder {
         return false;
     }
 
-
     /** Returns the version in which the graph was submitted. It selects the variants of tasks. */
     default int graphVersion() {
-        return ClusterVersion.NEWEST;
+        return FormatVersion.CURRENT;
     }
 
     /** The code that goes with what was encoded so far; asked for the first segment of a graph. */

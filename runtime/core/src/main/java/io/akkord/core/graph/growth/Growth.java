@@ -21,7 +21,6 @@ public final class Growth {
     /** A growth or a call travels and is journaled as a whole. This leaves room for three arguments of 16 MiB. */
     private static final int MOST_BYTES = 64 << 20;
 
-
     /** The name of the output of what a body submits. That of what it computes, or returns, is empty. */
     public static final String SUBMITTED = "submitted";
 
@@ -37,7 +36,10 @@ public final class Growth {
 
     /** Says by how much encoded tasks exceed what a task can add at once; empty if they fit. */
     public static Optional<String> excess(byte[] tasks) {
-return tasks.length <= MOST_BYTES ? Optional.empty() : Optional.of("take " + tasks.length + " bytes with their arguments, and at most " + MOST_BYTES + " can be added at once");
+        return tasks.length <= MOST_BYTES
+                ? Optional.empty()
+                : Optional.of("take " + tasks.length + " bytes with their arguments, and at most " + MOST_BYTES
+                        + " can be added at once");
     }
 
     /** Encodes an array of bytes as {@code ValueCodec} does. */

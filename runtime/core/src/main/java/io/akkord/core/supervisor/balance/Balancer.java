@@ -174,7 +174,7 @@ public final class Balancer {
     public void advance(long nowNanos, boolean mayMove, boolean recalls) {
         isRecalling = recalls;
         justYielded.clear();
-        
+
         stalled.advance(nowNanos);
         expire(nowNanos);
         for (Offer offer : offers.take()) {

@@ -191,7 +191,7 @@ public final class BodyCalls {
             resume(known);
             return Optional.empty();
         }
-        
+
         int task = called.call().task();
         if (state.tasks().isRecorded(task)) {
             return Optional.of(
@@ -235,7 +235,6 @@ public final class BodyCalls {
             reports.stop(task, copy == worker ? state.tasks().worker(task) : copy);
         }
     }
-
 
     /** A call or its caller may have ended. The try that has ended a task had all its answers: what is open is of other tries. */
     public void advance(int call) {

@@ -188,8 +188,7 @@ final class CallOutcomes {
         boolean hasNoValue = hasFailed(call) || state.halt(answer) == TaskTable.CANCELLED;
         boolean interrupts = state.cleanUps().isUntold(task) && !state.calls().is(call, CallHeader.Role.SHIELDED);
         if ((hasNoValue ? state.calls().awaitedLastBy(task) != call : !interrupts)
-                || (answer >= 0 && state.tasks().isRecorded(answer))
-                ) {
+                || (answer >= 0 && state.tasks().isRecorded(answer))) {
             return true;
         }
         cleanUps.dropCall(call);

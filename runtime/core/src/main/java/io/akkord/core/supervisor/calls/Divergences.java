@@ -65,7 +65,6 @@ public final class Divergences {
         this.binding = new BindingCalls(state, RecordedProgress.effects(state));
     }
 
-    
     void reported(WorkerSession session, ToSupervisor.Diverged report) {
         int task = report.question().task();
         int[] named = report.skipped().stream()
@@ -92,7 +91,10 @@ public final class Divergences {
         }
         String reason = withEffect.isPresent() ? "which may have had an effect" : "at which the workflow was waiting";
         return withEffect
-                .or(() -> Arrays.stream(skipped).filter(call -> binding.isBrokenWithout(call, report.how())).boxed().findFirst())
+                .or(() -> Arrays.stream(skipped)
+                        .filter(call -> binding.isBrokenWithout(call, report.how()))
+                        .boxed()
+                        .findFirst())
                 .map(call -> new Stop(
                         skipped[0],
                         call,
@@ -102,7 +104,7 @@ public final class Divergences {
     }
 
     private Optional<Stop> ofOrder(ToSupervisor.Diverged report, int[] named) {
-Deviation how = report.how();
+        Deviation how = report.how();
         List<Resolution> remedies = how == Deviation.SHIFTS
                 ? List.of(Resolution.SAME_CALL)
                 : List.of(Resolution.SAME_CALL, Resolution.ABANDON_CALL);

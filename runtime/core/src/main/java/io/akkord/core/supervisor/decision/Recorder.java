@@ -50,9 +50,6 @@ public final class Recorder {
         }
     }
 
-
-
-
     /** Begins a fact whose rows are applied one by one while they are decided. */
     public void begin() {
         truth.beginEvent();
@@ -123,7 +120,12 @@ public final class Recorder {
             sessions.open(session);
             instruct(new Instruction.OpenLink(session.worker, session.info));
             ToWorker.OpenGraph open = new ToWorker.OpenGraph(
-                    session.worker, state.options().ordering(), state.options().weight(), session.anew, state.life(), state.submittedMillis());
+                    session.worker,
+                    state.options().ordering(),
+                    state.options().weight(),
+                    session.anew,
+                    state.life(),
+                    state.submittedMillis());
             Timeline timeline = state.timeline();
             if (!timeline.hasBranched()) {
                 instruct(new Instruction.Send(session.worker, open));
@@ -144,10 +146,7 @@ public final class Recorder {
 
     /** Stops a worker from retrying tasks by itself, as soon as another worker could take them. */
     public void askForRetries(WorkerSession session) {
-        if (session.mayRetry
-                && !session.reportsRetries
-                && sessions.all().size() > 1
-                ) {
+        if (session.mayRetry && !session.reportsRetries && sessions.all().size() > 1) {
             session.reportsRetries = true;
             send(session.worker, new ToWorker.ReportRetries());
         }

@@ -93,7 +93,6 @@ public final class WorkerSession {
     @Nullable
     public DrainProgress drain;
 
-
     /** The exchanges that it knows, as they were last defined to it. */
     public SortedMap<Integer, ToWorker.DefineExchange> exchanges = Collections.emptySortedMap();
 

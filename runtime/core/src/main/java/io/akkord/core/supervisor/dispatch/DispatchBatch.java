@@ -104,7 +104,7 @@ final class DispatchBatch {
         columns.runnersUp.add(clamped(choice.runnerUp));
         DispatchColumns message = columns.message(worker);
         message.add(state, task, rank, flags(task));
-        if (attempt > 1 ) {
+        if (attempt > 1) {
             TaskHistory.of(state, task).ifPresent(message.earlierTries::add);
         }
         if (reason != GraphEvent.TasksDispatched.REASON_FIRST) {
@@ -195,7 +195,7 @@ final class DispatchBatch {
             recorder.send(worker, new ToWorker.DefineOptions(session.definedOptions, rows));
             session.definedOptions = options;
         }
-        
+
         recorder.askForRetries(session);
     }
 }

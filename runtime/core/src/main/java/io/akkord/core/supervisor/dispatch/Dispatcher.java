@@ -92,7 +92,7 @@ public final class Dispatcher {
     }
 
     public void dispatch(long nowNanos) {
-        
+
         if (!state.isSubmitted()
                 || state.isEnded()
                 || state.unfinished() + state.counts().queued() == 0) {
@@ -107,7 +107,7 @@ public final class Dispatcher {
         if (!slots.areNeeded() || plan.ledger.hasSteps()) {
             balancer.neighbours().look(nowNanos, plan.candidates::touch);
         }
-        
+
         slots.dispatching();
         if (plan.candidates.count() == 0) {
             if (slots.areNeeded()) {
@@ -160,7 +160,7 @@ public final class Dispatcher {
 
     /** Stands for {@link #dispatch} while the graph is paused: it claims no further slots, and no task waits in vain for a worker. */
     public void pause(long nowNanos) {
-        
+
         unplaceable.restart(nowNanos);
     }
 
@@ -187,7 +187,6 @@ public final class Dispatcher {
                                 && policy.candidates.dependsOnNeighbours()));
     }
 
-
     /** Fails what no worker may run, when it has waited long enough. */
     public void failUnsatisfiable(long nowNanos) {
         if (policy != null) {
@@ -204,10 +203,10 @@ public final class Dispatcher {
 
     /** Gives a task that is under way to another worker too, unless its slots are rationed. */
     void copy(int task, int worker, long score, long runnerUp) {
-        if ( slots.areNeeded()) {
+        if (slots.areNeeded()) {
             return;
         }
-        
+
         choice.choose(-1, score, runnerUp);
         batch.add(task, worker, policy().ranks.rank(task), GraphEvent.TasksDispatched.REASON_SPECULATIVE, choice);
         batch.close();
@@ -343,7 +342,7 @@ public final class Dispatcher {
     private void dispatchSteps(DispatchPolicy plan, int set) {
         for (int step = plan.steps.peek(set, true); step != DispatchOrder.NONE; step = plan.steps.peek(set, true)) {
             int best = plan.candidates.withFewestSteps(set);
-            if (best >= 0 && (!plan.candidates.takesStep(best)  || !slots.takeForStep())) {
+            if (best >= 0 && (!plan.candidates.takesStep(best) || !slots.takeForStep())) {
                 return;
             }
             plan.steps.take(set, step);
@@ -368,9 +367,8 @@ public final class Dispatcher {
             if (task != DispatchOrder.NONE && !slots.covers(task, credit)) {
                 task = plan.order.peek(true);
             }
-            if (task == DispatchOrder.NONE
-                    
-                    || (!slots.covers(task, credit) && isPlain(plan, task))) {
+            if (task == DispatchOrder.NONE || (!slots.covers(task, credit) && isPlain(plan, task))) {
+
                 return;
             }
             plan.order.take(task);
@@ -381,7 +379,7 @@ public final class Dispatcher {
     private void fillFromSet(DispatchPolicy plan, int set, Credit credit) {
         while (plan.candidates.hasCreditIn(set)) {
             int task = plan.bySet.peek(set, credit == Credit.IDLE);
-            if (task == DispatchOrder.NONE || !slots.covers(task, credit) ) {
+            if (task == DispatchOrder.NONE || !slots.covers(task, credit)) {
                 return;
             }
             plan.bySet.take(set, task);
@@ -446,7 +444,7 @@ public final class Dispatcher {
             if (task == DispatchOrder.NONE || !slots.covers(task, credit)) {
                 return;
             }
-            
+
             plan.byWorker.take(candidate, task);
             if (!mayGo(task)) {
                 plan.order.block(task);
@@ -457,7 +455,6 @@ public final class Dispatcher {
         }
     }
 
-
     private Placement rule() {
         return Objects.requireNonNull(placement);
     }
@@ -465,7 +462,7 @@ public final class Dispatcher {
     private void add(DispatchPolicy plan, int task, byte reason) {
         int worker = plan.candidates.worker(choice.candidate);
         slots.take(task, choice.candidate, plan.candidates.credit(), now);
-        
+
         batch.add(task, worker, plan.ranks.rank(task), reason, choice);
     }
 }

@@ -35,8 +35,7 @@ final class RunSubmission extends CrossGraphRequest {
                 dueMillis,
                 segment,
                 self,
-                Optional.of(graph.state().pool().orElse(""))
-                        );
+                Optional.of(graph.state().pool().orElse("")));
     }
 
     /** A run that exists with the schedule's former work refuses the present work, but it has started and is not dropped. */

@@ -41,7 +41,7 @@ final class ScheduleRequests implements Deadlines {
 
     /** Returns false for any other command. */
     boolean take(GraphCommand command) {
-         if (command instanceof GraphCommand.SetSchedule set) {
+        if (command instanceof GraphCommand.SetSchedule set) {
             replies.acknowledgeUnless(set(() -> scheduleOf(set), set.run()), set.replyTo());
         } else if (command instanceof GraphCommand.TriggerRun run) {
             answer(run.replyTo(), requests -> requests.trigger(run.request(), run.by(), graph.wallMillis()));

@@ -148,7 +148,7 @@ public final class CleanUps {
 
     /** Whether a task is a declared workflow or a body that has had effects, so that it is told of its cancellation and not just stopped. */
     boolean mayCleanUp(int task) {
-        return  !state.graph().options(task).effect()
+        return !state.graph().options(task).effect()
                 && state.calls().lastBy(task) != CallTable.NONE
                 && (state.graph().operation(task).isWorkflow()
                         || state.calls()
@@ -180,7 +180,11 @@ public final class CleanUps {
 
     /** Makes the present try the last one, for those of these tasks that are effects under way. */
     void endRetries(int... tasks) {
-        request(Arrays.stream(tasks).filter(task -> task >= 0 && isUnderWay(task) && !state.cleanUps().isUnwanted(task) && state.graph().options(task).effect()));
+        request(Arrays.stream(tasks)
+                .filter(task -> task >= 0
+                        && isUnderWay(task)
+                        && !state.cleanUps().isUnwanted(task)
+                        && state.graph().options(task).effect()));
     }
 
     /** Skips vertices, and nothing else. */
@@ -254,7 +258,6 @@ public final class CleanUps {
             int attempt = state.tasks().attempt(task);
             if (session != null
                     && session.adopted
-                    
                     && !Objects.equals(session.toldUnwanted.put(task, attempt), attempt)) {
                 recorder.send(session.worker, new ToWorker.Unwanted(task));
             }

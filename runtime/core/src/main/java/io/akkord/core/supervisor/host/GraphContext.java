@@ -25,7 +25,7 @@ public final class GraphContext {
         this.state = state.view();
         this.host = host;
         this.scheduler = new GraphScheduler(state, host.settings().scheduling());
-        
+
         scheduler.replayedIn(host.timeline());
         if (RunIds.isRun(id) || host.settings().scheduling().deploys().acceptsChangedCode()) {
             scheduler.awaitMissingCode();

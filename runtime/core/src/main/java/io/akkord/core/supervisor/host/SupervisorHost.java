@@ -29,7 +29,6 @@ public interface SupervisorHost {
     /** Their actions must pass through the mailbox as {@link SupervisorMessage.Action}. */
     Timers timers();
 
-
     WorkerAccess workers();
 
     GraphHistory history();

@@ -62,9 +62,8 @@ final class FurtherRuns {
                 .holdDispatchWhile(() -> hasEarlierFiles || endOfEntityRun().isPresent());
     }
 
-
     private OptionalInt endOfEntityRun() {
-        return StandingGraphs.isEntity(graph.id().value())  ? entity.due() : OptionalInt.empty();
+        return StandingGraphs.isEntity(graph.id().value()) ? entity.due() : OptionalInt.empty();
     }
 
     /** Returns false for any other command. */
@@ -72,7 +71,7 @@ final class FurtherRuns {
         if (!(command instanceof GraphCommand.SignalWithStart request)) {
             return false;
         }
-         if (state.isSubmitted() || state.isEnded()) {
+        if (state.isSubmitted() || state.isEnded()) {
             Optional<String> refusal = state.waits().hasReceived(request.id())
                     ? Optional.empty()
                     : state.waits()

@@ -326,7 +326,7 @@ public final class Supervisor {
     }
 
     private Decision nextDecision() {
-        
+
         workers.beforeDecision(timers.ticks());
         Duration quiet = host.settings().retention().untilPassivation();
         if (entry.isEntered() && requests.isUnusedFor(quiet) && external.isQuietFor(quiet)) {

@@ -56,7 +56,6 @@ public final class CatalogueEntry {
         this.usage = new UsageMeter(
                 id,
                 graph.state(),
-                
                 host.settings().users(),
                 taken -> catalogue.tell(new CatalogueCommand.ReportUsage(taken)));
     }
@@ -83,7 +82,7 @@ public final class CatalogueEntry {
 
     /** Tells the scheduler which slots the graph may use. */
     public void beforeDecision() {
-        
+
         usage.beforeDecision();
         claims.beforeDecision();
     }
@@ -116,7 +115,7 @@ public final class CatalogueEntry {
             waiting.clear();
         } else if (reply instanceof CatalogueReply.Allocated allocated) {
             claims.answered(allocated.allocation());
-        
+
         } else {
             entered = true;
             acceptWaiting();

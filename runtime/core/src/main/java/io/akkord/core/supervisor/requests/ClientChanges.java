@@ -136,7 +136,7 @@ final class ClientChanges {
             answerOrHandOver(
                     scheduler.interventions().replaceCode(replace.hash(), replace.by(), graph.wallMillis()),
                     replace.replyTo());
-        
+
         } else if (command instanceof GraphCommand.AcceptCode accept) {
             answerAcceptance(
                     resolutions.computeIfAbsent(

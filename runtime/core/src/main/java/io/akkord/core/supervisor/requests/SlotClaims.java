@@ -74,7 +74,7 @@ public final class SlotClaims {
 
     /** Whether the allocator is responsible for the graph's slots. */
     private boolean isInUse() {
-        return graph.host().workers().hasAllocator() ;
+        return graph.host().workers().hasAllocator();
     }
 
     private boolean isRunning() {

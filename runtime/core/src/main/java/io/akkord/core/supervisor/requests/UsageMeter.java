@@ -28,24 +28,20 @@ public final class UsageMeter {
     private int secondsToNextSum;
     private boolean hasReported;
 
-    public UsageMeter(GraphId id, GraphView state,  Users users, Consumer<Usage> catalogue) {
+    public UsageMeter(GraphId id, GraphView state, Users users, Consumer<Usage> catalogue) {
         this.id = id;
         this.state = state;
-        
+
         this.users = users;
         this.catalogue = catalogue;
     }
 
-    
     public void beforeDecision() {
         if (owner == null && !users.byName().isEmpty() && state.graph().operationCount() > 0) {
             owner = Summaries.provenance(state).map(Provenance::owner).orElse("");
             quota = users.quotaOf(owner);
         }
-        
     }
-
-
 
     public void afterDecision() {
         if (!hasReported && !quota.equals(Quota.NONE) && !state.isEnded()) {
@@ -72,7 +68,6 @@ public final class UsageMeter {
             report();
         }
     }
-
 
     private void report() {
         hasReported = true;

@@ -56,8 +56,7 @@ final class EventAppliers {
         on(GraphEvent.GraphPruned.class, lifecycle::pruned);
         on(GraphEvent.RunBegan.class, lifecycle::runBegan);
         on(GraphEvent.RunInherited.class, lifecycle::inherited);
-        on(GraphEvent.RunRequested.class,
-                run -> truth.waits.requestRun(run.signal(), run.tasks()));
+        on(GraphEvent.RunRequested.class, run -> truth.waits.requestRun(run.signal(), run.tasks()));
 
         on(GraphEvent.GraphExtended.class, segments::extended);
 
@@ -70,7 +69,8 @@ final class EventAppliers {
         on(GraphEvent.TaskCancelled.class, cancelled -> failures.cancel(cancelled, lineage));
         on(GraphEvent.TasksRevived.class, new RevivalApplier(truth, locations, lineage)::revived);
         on(GraphEvent.TasksRetracted.class, losses::retract);
-        on(GraphEvent.EffectsRecalled.class,
+        on(
+                GraphEvent.EffectsRecalled.class,
                 recalled -> Arrays.stream(recalled.tasks()).forEach(truth.retries::recalled));
         on(GraphEvent.ResultsMissing.class, losses::miss);
         on(GraphEvent.ResultsAdopted.class, losses::adopt);
@@ -78,44 +78,35 @@ final class EventAppliers {
 
         on(GraphEvent.TimersSet.class, set -> truth.waits.setTimers(set.tasks(), set.dueMillis()));
         on(GraphEvent.SignalReceived.class, signal -> receive(signal, List.of()));
-        on(GraphEvent.TypedSignalReceived.class,
-                typed -> receive(typed.signal(), typed.types()));
-        on(GraphEvent.SignalReturned.class,
-                returned -> truth.waits.returnSignal(returned.task()));
+        on(GraphEvent.TypedSignalReceived.class, typed -> receive(typed.signal(), typed.types()));
+        on(GraphEvent.SignalReturned.class, returned -> truth.waits.returnSignal(returned.task()));
         on(GraphEvent.RetryScheduled.class, losses::retry);
-        on(GraphEvent.CallLimited.class,
-                limited -> truth.marks.limit(limited.call(), limited.dueMillis()));
-        on(GraphEvent.CallSuspended.class,
-                mark -> truth.marks.suspend(mark.call(), mark.suspended()));
-        on(GraphEvent.CallAbandoned.class,
-                abandoned -> truth.marks.abandon(abandoned.call()));
-        on(GraphEvent.CallEquated.class,
-                equated -> truth.marks.equate(equated.call(), equated.shape()));
-        on(GraphEvent.WorkflowReset.class,
-                reset -> truth.reset(reset.call(), reset.request()));
+        on(GraphEvent.CallLimited.class, limited -> truth.marks.limit(limited.call(), limited.dueMillis()));
+        on(GraphEvent.CallSuspended.class, mark -> truth.marks.suspend(mark.call(), mark.suspended()));
+        on(GraphEvent.CallAbandoned.class, abandoned -> truth.marks.abandon(abandoned.call()));
+        on(GraphEvent.CallEquated.class, equated -> truth.marks.equate(equated.call(), equated.shape()));
+        on(GraphEvent.WorkflowReset.class, reset -> truth.reset(reset.call(), reset.request()));
         on(GraphEvent.ChoiceMade.class, made -> segments.decide(made.decision()));
         on(GraphEvent.TasksSkipped.class, skipped -> failures.skip(skipped.tasks(), lineage));
-        on(GraphEvent.CleanUpsRequested.class,
+        on(
+                GraphEvent.CleanUpsRequested.class,
                 wanted -> Arrays.stream(wanted.tasks()).forEach(this::requestCleanUp));
-        on(GraphEvent.CallInterrupted.class,
+        on(
+                GraphEvent.CallInterrupted.class,
                 told -> truth.cleanUps.interrupt(
                         told.call(), truth.calls().id(told.call()).task()));
         on(GraphEvent.CancelRequested.class, lifecycle::cancelRequested);
         on(GraphEvent.GraphPaused.class, lifecycle::paused);
         on(GraphEvent.GraphUnpaused.class, unpaused -> lifecycle.unpaused());
         on(GraphEvent.SharingSet.class, lifecycle::sharingSet);
-        on(GraphEvent.RetriesExpedited.class,
-                expedited -> truth.retries.expedite(expedited.wallMillis()));
+        on(GraphEvent.RetriesExpedited.class, expedited -> truth.retries.expedite(expedited.wallMillis()));
         on(GraphEvent.CodeReplaced.class, replaced -> {
             truth.code.replace(truth.graph, replaced.hash());
             truth.workers.forgetBefore(truth.workers.count());
         });
         on(GraphEvent.GraphResumed.class, resumed -> lifecycle.resumed());
-        on(GraphEvent.ValueExposed.class,
-                exposed -> truth.exposed.put(exposed.name(), exposed.value()));
-        on(
-                GraphEvent.SignalTaken.class,
-                taken -> truth.waits.takeSignal(taken.task()));
+        on(GraphEvent.ValueExposed.class, exposed -> truth.exposed.put(exposed.name(), exposed.value()));
+        on(GraphEvent.SignalTaken.class, taken -> truth.waits.takeSignal(taken.task()));
         on(GraphEvent.ResultTaken.class, taken -> truth.waits.take(taken.task(), taken.value()));
         registerSchedule(truth.schedule);
 
@@ -130,14 +121,14 @@ final class EventAppliers {
         on(GraphEvent.ScheduleSet.class, set -> schedule.set(set.times(), set.run(), set.wallMillis()));
         on(GraphEvent.RunDue.class, due -> schedule.due(due.dueMillis()));
         on(GraphEvent.RunSubmitted.class, run -> schedule.submitted(run.refusal()));
-        on(GraphEvent.SchedulePoliciesSet.class,
-                set -> schedule.setPolicies(set.overlap(), set.catchUpMillis()));
-        on(GraphEvent.RunsQueued.class,
-                runs -> schedule.queue(runs.dueMillis(), runs.catchUp(), runs.wallMillis()));
-        on(GraphEvent.RunsRequested.class,
+        on(GraphEvent.SchedulePoliciesSet.class, set -> schedule.setPolicies(set.overlap(), set.catchUpMillis()));
+        on(GraphEvent.RunsQueued.class, runs -> schedule.queue(runs.dueMillis(), runs.catchUp(), runs.wallMillis()));
+        on(
+                GraphEvent.RunsRequested.class,
                 runs -> schedule.request(runs.request(), runs.dueMillis(), runs.wallMillis()));
         on(GraphEvent.RunStarted.class, run -> schedule.start(run.dueMillis(), run.wallMillis()));
-        on(GraphEvent.RunsDropped.class,
+        on(
+                GraphEvent.RunsDropped.class,
                 runs -> schedule.drop(runs.cause(), runs.count(), runs.firstMillis(), runs.lastMillis()));
         on(GraphEvent.ScheduleRewound.class, rewound -> schedule.rewind(rewound.wallMillis()));
     }
@@ -145,8 +136,6 @@ final class EventAppliers {
     private <E extends GraphEvent> void on(Class<E> kind, Consumer<E> applier) {
         appliers.put(kind, event -> applier.accept(kind.cast(event)));
     }
-
-
 
     private void requestCleanUp(int vertex) {
         if (vertex >= 0 && truth.graph.options(vertex).effect()) {

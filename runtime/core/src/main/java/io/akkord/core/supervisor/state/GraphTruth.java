@@ -62,7 +62,6 @@ final class GraphTruth implements GraphView {
     long endedEpoch;
     long life;
 
-
     @Nullable
     GraphOptions options;
 
@@ -217,7 +216,6 @@ final class GraphTruth implements GraphView {
     public RetryTable retries() {
         return retries;
     }
-
 
     @Override
     public ScheduleState schedule() {
@@ -394,5 +392,4 @@ final class GraphTruth implements GraphView {
             failures.replaceFirst(IntStream.range(0, tasks.count).filter(counts));
         }
     }
-
 }

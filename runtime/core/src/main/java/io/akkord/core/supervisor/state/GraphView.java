@@ -85,7 +85,6 @@ public interface GraphView extends Vertices {
     /** The retries that are recorded. */
     RetryTable retries();
 
-
     /** Its times and runs, if the graph is a schedule. */
     ScheduleState schedule();
 

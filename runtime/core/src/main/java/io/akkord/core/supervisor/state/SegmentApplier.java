@@ -69,8 +69,8 @@ final class SegmentApplier {
     void call(CallId id, byte[] tasks) {
         add(truth.growth.called(id, tasks));
         if (CallHeader.isPresentIn(tasks) && truth.calls().is(truth.calls().find(id), CallHeader.Role.AWAIT)) {
-truth.observe(truth.calls().awaitedLastBy(id.task()));
-}
+            truth.observe(truth.calls().awaitedLastBy(id.task()));
+        }
         truth.submission.growths.add(
                 new SubmittedParts.Grown(id.task(), id, null, tasks, truth.submission.segments.size()));
     }
@@ -90,7 +90,7 @@ truth.observe(truth.calls().awaitedLastBy(id.task()));
     private void add(NextSegment next) {
         GraphSegment segment = next.segment();
         truth.graph.append(segment);
-        
+
         truth.tasks.grow(truth.graph);
         for (int input : segment.inputs()) {
             lineage.openInput(input);

@@ -31,7 +31,6 @@ final class SnapshotCodec {
     /** As version 7, which has what tasks returned and called for, with waits, a schedule and passivation in its {@link SnapshotTail}. */
     static final int WITH_WAITS = 8;
 
-
     /** Knows no graphs that grow. */
     private static final int WITHOUT_GROWTH = 6;
 
@@ -62,7 +61,6 @@ final class SnapshotCodec {
         SnapshotTail.write(out, truth);
         return out.toBytes();
     }
-
 
     private static void options(PackedWriter out, GraphTruth truth) {
         GraphOptions options = truth.options;

@@ -1,8 +1,8 @@
 package io.akkord.core.supervisor.state;
 
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.await.Inheritance;
 import io.akkord.core.await.WaitTable;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.FormerFormats;
 import io.akkord.core.message.FailureCodec;
 import io.akkord.core.packed.PackedReader;
@@ -18,7 +18,7 @@ final class SnapshotTail {
     private SnapshotTail() {}
 
     static void write(PackedWriter out, GraphTruth truth) {
- out.unsigned(truth.code.all().size());
+        out.unsigned(truth.code.all().size());
         truth.code
                 .all()
                 .forEach((operation, fingerprint) -> out.unsigned(operation).fixedLong(fingerprint));
@@ -36,30 +36,30 @@ final class SnapshotTail {
                 .unsigned(truth.historyStart.first())
                 .fixedLong(truth.life);
         out.unsigned(truth.haltedLate.size());
-truth.haltedLate.forEach((vertex, flags) -> out.signed(vertex).unsigned(flags));
-truth.waits.writeTo(out);
-truth.schedule.writeTo(out);
-out.oneByte(truth.passivation.isPresent() ? 1 : 0);
-truth.passivation.ifPresent(event -> out.signed(event.untilMillis()).text(event.waitsFor()));
-truth.marks.writeTo(out);
-truth.retries.writeTo(out);
-truth.cleanUps.writeTo(out);
-truth.exposed.writeTo(out);
-out.text(truth.code.replacement()).unsigned(truth.workers.firstKnown());
-out.unsigned(truth.failures.contained.size());
-truth.failures.contained.forEach((task, entry) -> write(out.unsigned(task), entry));
-truth.retries.writeRestTo(out.text(truth.pause));
-// Older formats do not keep the time of a pause that is over, so equal states would differ in it.
-out.unsigned(ClusterVersion.NEWEST).signed(truth.pause.isEmpty() ? 0 : truth.pausedMillis);
-truth.schedule.writeRestTo(out);
-truth.calls().writeResetsTo(out);
-if (truth.inheritance.hasEarlierRuns() || truth.timeline.hasBranched()) {
-truth.inheritance.writeTo(out);
-}
-if (truth.timeline.hasBranched()) {
-truth.timeline.writeTo(out);
-}
-}
+        truth.haltedLate.forEach((vertex, flags) -> out.signed(vertex).unsigned(flags));
+        truth.waits.writeTo(out);
+        truth.schedule.writeTo(out);
+        out.oneByte(truth.passivation.isPresent() ? 1 : 0);
+        truth.passivation.ifPresent(event -> out.signed(event.untilMillis()).text(event.waitsFor()));
+        truth.marks.writeTo(out);
+        truth.retries.writeTo(out);
+        truth.cleanUps.writeTo(out);
+        truth.exposed.writeTo(out);
+        out.text(truth.code.replacement()).unsigned(truth.workers.firstKnown());
+        out.unsigned(truth.failures.contained.size());
+        truth.failures.contained.forEach((task, entry) -> write(out.unsigned(task), entry));
+        truth.retries.writeRestTo(out.text(truth.pause));
+        // Older formats do not keep the time of a pause that is over, so equal states would differ in it.
+        out.unsigned(FormatVersion.CURRENT).signed(truth.pause.isEmpty() ? 0 : truth.pausedMillis);
+        truth.schedule.writeRestTo(out);
+        truth.calls().writeResetsTo(out);
+        if (truth.inheritance.hasEarlierRuns() || truth.timeline.hasBranched()) {
+            truth.inheritance.writeTo(out);
+        }
+        if (truth.timeline.hasBranched()) {
+            truth.timeline.writeTo(out);
+        }
+    }
 
     private static WaitTable.Format formatOfWaits(int version) {
         if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
@@ -114,7 +114,7 @@ truth.timeline.writeTo(out);
             }
         }
         if (version >= SnapshotCodec.WITH_REPLAY) {
-            
+
             truth.marks.readFrom(in);
             truth.retries.readFrom(in);
             truth.cleanUps.readFrom(in);
@@ -133,9 +133,10 @@ truth.timeline.writeTo(out);
         }
         if (version >= SnapshotCodec.WITH_ATTRIBUTES) {
             int writer = in.unsignedInt();
-if (writer > ClusterVersion.NEWEST) {
-throw new IllegalArgumentException("the snapshot was written in version " + writer + "; use the program that wrote it");
-}
+            if (writer > FormatVersion.CURRENT) {
+                throw new IllegalArgumentException(
+                        "the snapshot was written in version " + writer + "; use the program that wrote it");
+            }
             truth.pausedMillis = in.signed();
             truth.schedule.readRestFrom(in);
             truth.calls().readResetsFrom(in);

@@ -16,7 +16,7 @@ record DueRuns(GraphView state, Recorder recorder) {
     private static final long ON_TIME_MILLIS = 10_000;
 
     void advance(long wallMillis) {
-        if ( state.schedule().isAheadOf(wallMillis)) {
+        if (state.schedule().isAheadOf(wallMillis)) {
             rewind(wallMillis);
         }
         while (state.schedule().nextDueMillis() <= wallMillis) {
@@ -28,12 +28,11 @@ record DueRuns(GraphView state, Recorder recorder) {
         }
     }
 
-
     private void takeLatest(long wallMillis) {
         ScheduleState schedule = state.schedule();
         long latest = Math.max(schedule.nextMillis(), schedule.times().before(schedule.overdueUntil(wallMillis) + 1));
         dropUntil(DropCause.MISSED, latest - 1);
-         if (schedule.waiting().size() < WaitingRuns.MOST) {
+        if (schedule.waiting().size() < WaitingRuns.MOST) {
             recorder.record(new GraphEvent.RunsQueued(new long[] {latest}, false, wallMillis));
         } else {
             dropUntil(DropCause.LIMIT, latest);
@@ -73,7 +72,6 @@ record DueRuns(GraphView state, Recorder recorder) {
         }
     }
 
-    
     private void drop(GraphEvent.RunsDropped runs) {
         recorder.record(runs);
         Instant first = Instant.ofEpochMilli(runs.firstMillis());

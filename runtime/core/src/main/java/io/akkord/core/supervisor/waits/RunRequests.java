@@ -50,7 +50,7 @@ public final class RunRequests {
     }
 
     private void requireSchedule() {
-        
+
         require(state.schedule().isSet(), "the graph is not a schedule; give the name that Session.schedule was given");
     }
 

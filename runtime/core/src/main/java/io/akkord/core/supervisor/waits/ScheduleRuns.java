@@ -56,7 +56,6 @@ public final class ScheduleRuns {
         }
     }
 
-
     /** Takes triggers and backfills. */
     public RunRequests requests() {
         return new RunRequests(state, recorder);

@@ -165,8 +165,7 @@ public final class WaitGate implements Gate {
                 .refusalOfRepetition(types, signal.wallMillis())
                 .or(() -> waiters.refusal(state.isEnded(), signal.name(), types));
         if (refusal.isEmpty()) {
-            recorder.record(
-                    new GraphEvent.TypedSignalReceived(signal, types));
+            recorder.record(new GraphEvent.TypedSignalReceived(signal, types));
             run.ifPresent(tasks -> recorder.record(new GraphEvent.RunRequested(signal.name(), tasks)));
             waiters.deliver(signal.name());
         }
@@ -175,7 +174,7 @@ public final class WaitGate implements Gate {
 
     /** Takes their signals back from waits that will not deliver them, the latest first, and offers them to the other waits. */
     public void returnSignals(int[] tasks) {
-        
+
         for (int task : tasks) {
             recorder.record(new GraphEvent.SignalReturned(task));
             over.clear(task);

@@ -252,7 +252,6 @@ public final class ChangedCode {
             recorder.send(session.worker, new ToWorker.DefineOperations(session.definedOperations, rows));
             session.definedOperations = count;
         }
-        
     }
 
     /** What the workers have, of changed operations that still have to run. */

@@ -68,7 +68,7 @@ final class LostLambdas {
     }
 
     private String remedy(int row, Map<String, String> named) {
-        
+
         if (reports(row).size() > 1) {
             return "The workers do not agree on its possible successors, so give all of them the same jar";
         }

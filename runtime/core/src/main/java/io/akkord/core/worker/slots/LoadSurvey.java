@@ -51,7 +51,6 @@ public final class LoadSurvey {
         this.slots = slots;
     }
 
-
     /** The graph has a new link, whose supervisor knows nothing of earlier reports. */
     public void forget(WorkerGraph graph) {
         Tally tally = tallies.remove(graph);
@@ -62,7 +61,7 @@ public final class LoadSurvey {
 
     /** Sends the reports that are due.  */
     public LoadByCoordinator run(Collection<WorkerGraph> graphs, ToLongFunction<String> registrations) {
-        
+
         List<RunningBody> running = port.running(0);
         Map<Long, Load> loads = new TreeMap<>();
         loads.put(LoadByCoordinator.NOBODY, countRunning(running).plus(Footprint.SLOT, slots.blocked()));

@@ -44,7 +44,7 @@ public final class ExecutionReports {
     }
 
     private void tellStoreWait(WorkerGraph graph, String reason) {
-        if (!reason.equals(graph.toldStoreWait) ) {
+        if (!reason.equals(graph.toldStoreWait)) {
             graph.toldStoreWait = reason;
             graph.markDirty();
             port.toSupervisor(graph.id, new ToSupervisor.AwaitsStore(reason));

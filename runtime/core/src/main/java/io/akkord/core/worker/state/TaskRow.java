@@ -243,7 +243,7 @@ public final class TaskRow {
 
     /** Its position in the line of a limit.  */
     public Precedence precedence() {
-        return  new Precedence(options.priority(), graph.submittedMillis);
+        return new Precedence(options.priority(), graph.submittedMillis);
     }
 
     /** Whether nothing else may run here meanwhile. */

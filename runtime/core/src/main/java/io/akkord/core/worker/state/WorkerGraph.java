@@ -70,7 +70,6 @@ public final class WorkerGraph {
     /** Running bodies read it without the worker's lock. */
     public volatile TokenMarks marks = TokenMarks.NONE;
 
-
     /** Whether the supervisor places every retry, because it has other workers. */
     public boolean reportsRetries;
 

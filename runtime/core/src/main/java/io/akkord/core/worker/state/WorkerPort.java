@@ -59,7 +59,6 @@ public interface WorkerPort {
         return List.of();
     }
 
-
     /** Bodies that have been running for at least so long, in any order. What waits for a slot does not run. */
     List<RunningBody> running(long leastMicros);
 

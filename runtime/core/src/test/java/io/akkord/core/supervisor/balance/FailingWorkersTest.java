@@ -109,7 +109,6 @@ class FailingWorkersTest {
         assertThat(bench.sent("a", ToWorker.ReportRetries.class)).hasSize(1);
     }
 
-
     @Test
     void anExclusionProtectsLaterGraphsAndIsShownUntilItEnds() {
         List<Instruction> logged = excludeA();

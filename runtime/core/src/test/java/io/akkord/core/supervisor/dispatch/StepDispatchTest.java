@@ -97,7 +97,6 @@ class StepDispatchTest {
         assertThat(bench.dispatched("c")).hasSize(2);
     }
 
-
     @Test
     void aHundredStepsAskForOneSlot() {
         submit(2, 250, EFFECT);

@@ -200,7 +200,6 @@ final class FakeHost implements SupervisorHost, SupervisorMailbox.Owner, Timers,
         return roster;
     }
 
-
     @Override
     public AdmissionPolicy admission() {
         return admission;

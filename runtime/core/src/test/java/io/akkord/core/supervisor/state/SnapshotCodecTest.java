@@ -90,7 +90,7 @@ class SnapshotCodecTest {
 
     @Test
     void aSnapshotOfALaterReleaseIsRefused() {
-byte[] snapshot = new GraphTruth().toSnapshot();
+        byte[] snapshot = new GraphTruth().toSnapshot();
         // Only the time of the pause and two empty lists follow it.
         snapshot[snapshot.length - 4] = 6;
 
@@ -105,7 +105,6 @@ byte[] snapshot = new GraphTruth().toSnapshot();
         truth.haltedLate.put(0, 8);
         byte[] snapshot = truth.toSnapshot();
 
-        
         assertThat(GraphState.fromSnapshot(snapshot).toSnapshot()).isEqualTo(snapshot);
     }
 

@@ -51,9 +51,9 @@ class StallReasonTest {
 
     @Test
     void ifEveryWorkerIsPausedItSaysSo() {
-bench.register("a", 1);
-bench.register("b", 1);
-bench.submit(NONE, NONE);
+        bench.register("a", 1);
+        bench.register("b", 1);
+        bench.submit(NONE, NONE);
         pause("a", true);
         assertThat(message()).as("b goes on").isEmpty();
         pause("b", true);

@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.waits;
 
-import io.akkord.core.supervisor.event.GraphEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +13,7 @@ import io.akkord.core.graph.compiler.FakeEncoder;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.supervisor.SchedulerBench;
 import io.akkord.core.supervisor.decision.Instruction;
+import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ class ScheduleRunsTest {
     private final List<String> warnings = new ArrayList<>();
 
     private void schedule(Schedule times) {
-        
+
         if (!bench.view().isSubmitted()) {
             GraphSegment segment = new GraphCompiler(new FakeEncoder(), GraphOptions.DEFAULT)
                     .extend(Graph.of(Task.awaiting("never", String.class)).outputs());
@@ -86,7 +86,6 @@ class ScheduleRunsTest {
                 .contains("8 runs from 1970-01-01T02:00:00Z to 1970-01-01T09:00:00Z");
         assertThat(status()).contains("dropped runs: 8 missed");
     }
-
 
     @Test
     void missedRunsWithinTheWindowStartOldestFirst() {
@@ -207,11 +206,11 @@ class ScheduleRunsTest {
 
     @Test
     void aScheduleThatAnEarlierReleaseLeftAheadGoesOn() {
-schedule(HOURLY);
-for (GraphEvent stored : List.of(new GraphEvent.RunDue(4 * HOUR), new GraphEvent.RunSubmitted(""))) {
-bench.state.apply(stored);
-bench.journal.add(stored);
-}
+        schedule(HOURLY);
+        for (GraphEvent stored : List.of(new GraphEvent.RunDue(4 * HOUR), new GraphEvent.RunSubmitted(""))) {
+            bench.state.apply(stored);
+            bench.journal.add(stored);
+        }
 
         at(1, 2, 3, 4, 5);
 
@@ -230,5 +229,4 @@ bench.journal.add(stored);
 
         assertThat(started).containsExactly(1L, 2L);
     }
-
 }

@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.workers;
 
-import java.util.Map;
 import static io.akkord.core.message.Completions.INLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.SchedulerBench;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -77,7 +77,8 @@ class ChangedCodeTest {
         bench.leave("old");
         bench.join("new");
         saysOther("new", 2, 1);
-        assertThat(bench.scheduler.interventions().acceptChangedCode(Map.of(), "ada", 7)).isEmpty();
+        assertThat(bench.scheduler.interventions().acceptChangedCode(Map.of(), "ada", 7))
+                .isEmpty();
         bench.decide();
         assertThat(bench.events(GraphEvent.CodeAccepted.class)).singleElement().satisfies(event -> {
             assertThat(event.operations()).containsExactly(0);
@@ -117,7 +118,8 @@ class ChangedCodeTest {
                 .asString()
                 .contains("do not agree");
         saysOther("b", 2);
-        assertThat(bench.scheduler.interventions().acceptChangedCode(Map.of(), "ada", 0)).isEmpty();
+        assertThat(bench.scheduler.interventions().acceptChangedCode(Map.of(), "ada", 0))
+                .isEmpty();
     }
 
     @Test
@@ -126,7 +128,8 @@ class ChangedCodeTest {
         bench.join("a");
         saysOther("a", 2);
         bench.complete("a", INLINE, 0, 1);
-        assertThat(bench.scheduler.interventions().acceptChangedCode(Map.of(), "ada", 0)).isPresent();
+        assertThat(bench.scheduler.interventions().acceptChangedCode(Map.of(), "ada", 0))
+                .isPresent();
     }
 
     private void fails(String worker, int task, Failure.Note note) {

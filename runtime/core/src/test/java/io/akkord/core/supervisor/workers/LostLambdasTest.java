@@ -111,5 +111,4 @@ class LostLambdasTest {
 
         assertThat(message()).contains("signature ()J").doesNotContain("--successor");
     }
-
 }

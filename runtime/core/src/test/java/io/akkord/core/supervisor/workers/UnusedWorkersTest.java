@@ -28,7 +28,7 @@ class UnusedWorkersTest {
 
     private static SchedulerBench cluster(int workers) {
         SchedulerBench bench = new SchedulerBench();
-        
+
         for (int i = 0; i < workers; i++) {
             bench.present.put("w" + i, new WorkerInfo("w" + i, 1, 1, "n" + i, Set.of(), 1, Map.of(), 0, "", "", 0));
         }
@@ -37,8 +37,7 @@ class UnusedWorkersTest {
     }
 
     private static SchedulerBench oneTaskOn(String node, int workers) {
-        return cluster(workers)
-                .submit(TaskOptions.DEFAULT.withNode(node), GraphOptions.DEFAULT, false, NONE, NONE);
+        return cluster(workers).submit(TaskOptions.DEFAULT.withNode(node), GraphOptions.DEFAULT, false, NONE, NONE);
     }
 
     @Test
@@ -68,7 +67,6 @@ class UnusedWorkersTest {
 
         assertThat(bench.journal).hasSize(events);
     }
-
 
     @Test
     void aLaterSupervisorKeepsTheRecordedNumbersAndFillsTheGaps() {

@@ -78,7 +78,8 @@ class WorkerArrivalsTest {
         bench.join("idle");
         bench.leave("idle");
         assertThat(bench.events(GraphEvent.WorkerLost.class))
-                .as("it was never used").isEmpty();
+                .as("it was never used")
+                .isEmpty();
         assertThat(bench.view().workers().isAdopted(worker)).isTrue();
         bench.crash();
         assertThat(bench.view().workers().isAdopted(worker))
@@ -402,13 +403,13 @@ class WorkerArrivalsTest {
         bench.submit(NONE);
         bench.join("a");
         bench.leave("a");
-bench.join("b");
-bench.complete("b", HELD, 0);
-assertThat(bench.scheduler.isEnded()).isTrue();
+        bench.join("b");
+        bench.complete("b", HELD, 0);
+        assertThat(bench.scheduler.isEnded()).isTrue();
 
-bench.register("a", 1);
+        bench.register("a", 1);
 
-assertThat(bench.sent("a", ToWorker.CloseGraph.class)).hasSize(1);
+        assertThat(bench.sent("a", ToWorker.CloseGraph.class)).hasSize(1);
         bench.decide();
         assertThat(bench.instructions).isEmpty();
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Akkord's modules as they lie here, and the project that uses them, as if all were in a repository. */
 final class ThisBuild implements WorkspaceReader {
 
-    static final String VERSION = "0.4.0";
+    static final String VERSION = "0.5.0";
 
     private static final Path ROOT = Path.of("../../..");
 

@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.job;
 
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.stream.internal.FileSink;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.operator.KeyedOperator;
@@ -45,7 +45,7 @@ public record Layout(List<Node> nodes, int nextId, boolean shares) {
             int settings,
             @Added Optional<Long> lateness,
             @Added Optional<Long> horizon,
-            @Added(requires = ClusterFeature.STREAM_OUTBOX) Optional<Long> functions) {
+            @Added(requires = GraphFeature.STREAM_OUTBOX) Optional<Long> functions) {
 
         long latenessMillis() {
             return lateness.orElse(0L);

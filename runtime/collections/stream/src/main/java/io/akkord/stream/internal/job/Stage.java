@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.job;
 
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.stream.internal.operator.KeyedOperator;
 import io.akkord.stream.internal.state.DeclaredTypes;
 import io.akkord.stream.plan.Head;
@@ -28,6 +28,6 @@ public sealed interface Stage {
             String name,
             DeclaredTypes declared,
             List<Edge> edges,
-            @Added(requires = ClusterFeature.STREAM_OUTBOX) Optional<Long> functions)
+            @Added(requires = GraphFeature.STREAM_OUTBOX) Optional<Long> functions)
             implements Stage {}
 }

@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.state;
 
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.stream.internal.AddedValues;
 import io.akkord.stream.internal.store.StateVersion;
 import io.akkord.stream.internal.time.Watermark;
@@ -19,7 +19,7 @@ public record Partition(
         StateVersion version,
         long firstTimer,
         long firstBuffered,
-        @Added(requires = ClusterFeature.STREAM_OUTBOX) Optional<Long> buffered,
+        @Added(requires = GraphFeature.STREAM_OUTBOX) Optional<Long> buffered,
         @Added Optional<Long> firstClockTimer) {
 
     public static final Partition EMPTY =

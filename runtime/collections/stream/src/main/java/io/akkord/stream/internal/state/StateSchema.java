@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.state;
 
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.StateCodec;
 import io.akkord.stream.value.StreamException;
 import java.lang.reflect.Field;
@@ -32,7 +32,7 @@ public record StateSchema(
         Map<String, Integer> classes,
         Map<String, Integer> keyRecords,
         List<byte[]> sample,
-        @Added(requires = ClusterFeature.STREAM_OUTBOX) Optional<List<String>> keyParts) {
+        @Added(requires = GraphFeature.STREAM_OUTBOX) Optional<List<String>> keyParts) {
 
     public static final StateSchema EMPTY = new StateSchema(Map.of(), Map.of(), List.of(), Optional.empty());
 

@@ -2,7 +2,7 @@ package io.akkord.table.source.jdbc;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.format.JdbcOptions;
 import io.akkord.table.internal.operand.DatabaseTexts;
@@ -51,7 +51,7 @@ public record JdbcSource(Database database, String query, Split split) {
         List<Column> declared = session.compute(Task.call(JdbcSource::describeColumns, source, pushesDown)
                 .impure()
                 .before(
-                        ClusterFeature.DATABASE_TABLES,
+                        GraphFeature.DATABASE_TABLES,
                         () -> Task.call(JdbcSource::describeQuery, source).impure()));
         List<Column> fetched = declared.stream()
                 .map(column -> DatabaseTexts.isFetchedAsText(column) ? new Column(column.name(), "VARCHAR") : column)
@@ -98,7 +98,7 @@ public record JdbcSource(Database database, String query, Split split) {
                 connection -> new DeclaredTypes(connection, source.query).of(source.columns(connection), measures));
     }
 
-    /** Knows only the types that the metadata of JDBC tells. Graphs of earlier cluster versions call it. */
+    /** Knows only the types that the metadata of JDBC tells. Graphs of earlier releases call it. */
     public static List<Column> describeQuery(JdbcSource source) throws IOException {
         return source.database.read(connection ->
                 source.columns(connection).stream().map(JdbcColumn::column).toList());

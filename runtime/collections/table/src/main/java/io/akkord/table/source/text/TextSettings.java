@@ -1,7 +1,7 @@
 package io.akkord.table.source.text;
 
 import io.akkord.api.internal.Added;
-import io.akkord.api.internal.ClusterFeature;
+import io.akkord.api.internal.GraphFeature;
 import io.akkord.table.source.GivenOptions;
 import java.nio.charset.Charset;
 import java.util.Optional;
@@ -17,7 +17,7 @@ public record TextSettings(
         String encoding,
         long sampleRows,
         int maxRowBytes,
-        @Added(requires = ClusterFeature.EXPLICIT_OPTIONS) Optional<Long> explicitSampleRows) {
+        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Long> explicitSampleRows) {
     private static final long USUAL_SAMPLE = 20_000;
 
     public static TextSettings of(GivenOptions options, int usualMaxRowBytes) {
