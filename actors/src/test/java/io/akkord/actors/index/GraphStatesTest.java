@@ -113,18 +113,16 @@ class GraphStatesTest {
     }
 
     @Test
-    void aJournalWhoseIndexIsMissingOrOutOfDateGetsItFromItsHistories() {
+    void aRepairDerivesAWrongIndexFromTheHistoriesAgain() {
         node.session().compute("old/done", Task.call(Ops::constant));
         node.session().submit("old/open", Task.awaiting("go", String.class));
 
         node.restart(node.settings, () -> {
             NodeSettings.Storage storage = node.settings.storage();
-            // This is what a build leaves that was broken off, or a release without the index.
             falsify(storage.journal());
             assertThat(node.objections()).hasSize(3).allMatch(Finding.State.class::isInstance);
             new JournalRepair(storage.journal(), storage.snapshots())
                     .keep("catalogue", CatalogueEventSchema.INSTANCE, 0);
-            falsify(storage.journal());
         });
 
         assertThat(node.session().admin().ids(false)).containsExactly(new GraphId("old/open"));

@@ -1,7 +1,10 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.JournalUnavailableException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,14 +12,19 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Gatherers;
 import org.iq80.leveldb.DB;
+import org.iq80.leveldb.Options;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Derives the index of graphs in the journal of an earlier release, which may have no index or an incomplete one. Histories stay as
  * they are, and the version is stored only afterwards, so a migration that is interrupted simply begins again.
  */
 final class LevelDbMigration {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LevelDbMigration.class);
 
     private static final int GRAPHS_PER_WRITE = 1024;
 
@@ -25,7 +33,21 @@ final class LevelDbMigration {
 
     private LevelDbMigration() {}
 
-    /** The changes are durable when this returns. Nobody else may use the database meanwhile. */
+    /**
+     * The changes are durable when this returns. Nobody else may use the journal meanwhile. Reading all histories starts compactions,
+     * in which the native library checks no checksums and may abort the process on a damaged table, so this uses the Java engine.
+     */
+    static void run(Path journal) {
+        LOG.info("migrating the journal {} to version {}", journal, FormatVersion.CURRENT);
+        try (DB db = LevelDbEngine.JAVA.open(journal, new Options().createIfMissing(false))) {
+            run(db, new LevelDbVersion(journal));
+        } catch (JournalUnavailableException e) {
+            throw e;
+        } catch (IOException | RuntimeException e) {
+            throw LevelDbFiles.unopenable(journal, e);
+        }
+    }
+
     static void run(DB db, LevelDbVersion version) throws IOException {
         Map<String, Integer> ids = LevelDbScan.ids(db);
         fence(db, version, (key, value) -> db.put(key, value, new WriteOptions().sync(true)));

@@ -1,6 +1,5 @@
 package io.akkord.persistence.leveldb;
 
-import io.akkord.core.graph.FormatVersion;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.store.JournalUnavailableException;
 import java.io.IOException;
@@ -13,8 +12,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds out before an actor system starts whether its journal can be opened and written. Akka itself would answer most of
@@ -29,8 +26,6 @@ public final class LevelDbPreflight {
 
     /** Below this LevelDB risks to hit the end of the disk, which kills the JVM: it writes through mapped memory. */
     public static final long MIN_FREE_BYTES = 256L << 20;
-
-    private static final Logger LOG = LoggerFactory.getLogger(LevelDbPreflight.class);
 
     private LevelDbPreflight() {}
 
@@ -80,7 +75,10 @@ public final class LevelDbPreflight {
         LevelDbVersion version = new LevelDbVersion(directory);
         boolean isCurrent = version.isCurrent();
         if (LevelDbFiles.requireSane(directory)) {
-            open(directory, engine, isCurrent);
+            open(directory, engine);
+            if (!isCurrent) {
+                LevelDbMigration.run(directory);
+            }
         }
         if (!isCurrent) {
             version.makeCurrent();
@@ -145,15 +143,12 @@ public final class LevelDbPreflight {
     }
 
     /** Opens it as Akka does, and reads what Akka reads at once: the ids. Damage among the events is found per id. */
-    private static void open(Path directory, LevelDbEngine engine, boolean isCurrent) {
+    private static void open(Path directory, LevelDbEngine engine) {
         try (DB db = engine.open(directory, new Options().createIfMissing(false))) {
             Set<String> unsynced = Set.copyOf(UnsyncedMarks.read(db).values());
             recoverMarks(
                     db, directory, LevelDbScan.names(db, unsynced::contains).keySet());
-            if (!isCurrent) {
-                LOG.info("migrating the journal {} to version {}", directory, FormatVersion.CURRENT);
-                LevelDbMigration.run(db, new LevelDbVersion(directory));
-            }
+
         } catch (JournalUnavailableException e) {
             throw e;
         } catch (IOException | RuntimeException e) {

@@ -22,6 +22,9 @@ class SnapshotGoldenTest {
 
     private static final int WRITTEN = 10;
 
+    /** A snapshot also holds the version of the release that wrote it. */
+    private static final Path PRESENT = Path.of("src/test/resources/golden/snapshots/v10-by-5.bin");
+
     private static Path file(int version) {
         return Path.of("src/test/resources/golden/snapshots/v" + version + ".bin");
     }
@@ -105,14 +108,14 @@ class SnapshotGoldenTest {
 
     @Test
     void thePresentVersionWritesWhatItAlwaysWrote() throws IOException {
-        assertThat(state(WRITTEN).toSnapshot()).isEqualTo(Files.readAllBytes(file(WRITTEN)));
+        assertThat(state(WRITTEN).toSnapshot()).isEqualTo(Files.readAllBytes(PRESENT));
     }
 
     /** Run it in the module's directory after a new version was made; it never changes a file that is there. */
     public static void main(String[] args) throws IOException {
-        if (Files.notExists(file(WRITTEN))) {
-            Files.createDirectories(file(WRITTEN).getParent());
-            Files.write(file(WRITTEN), state(WRITTEN).toSnapshot());
+        if (Files.notExists(PRESENT)) {
+            Files.createDirectories(PRESENT.getParent());
+            Files.write(PRESENT, state(WRITTEN).toSnapshot());
         }
     }
 }

@@ -218,7 +218,7 @@ class ArrayCommitTest extends Surroundings {
         Kind.STACK.stage(folder, OLD, false).run();
         Path early = Files.copy(root.resolve("2.npy"), root.resolve(".part-" + uniqueId()));
 
-        Stack.complete(folder, List.of(early.toString(), Stack.writePart(folder, Block.of(new long[] {9}))));
+        Stack.complete(folder, List.of(early.toString(), Stack.writeReplacement(folder, Block.of(new long[] {9}))));
 
         assertThat(Kind.STACK.read(folder)).containsExactly(3, 9);
     }

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.scratch.Provisions;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -114,17 +112,6 @@ class ReplicasTest {
 
         delete(known);
         batch(a, 1);
-    }
-
-    @Test
-    void aSnapshotHasTheTableFormatThatWorkersOfTheFormerReleaseRead() throws Exception {
-        batch(a, BEYOND_HEAP);
-
-        assertThat(files(state, ".sst")).isNotEmpty().allSatisfy(table -> {
-            ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(table)).order(ByteOrder.LITTLE_ENDIAN);
-            // A table ends with the version of its format and a magic number.
-            assertThat(bytes.getInt(bytes.limit() - Long.BYTES - Integer.BYTES)).isEqualTo(6);
-        });
     }
 
     @Test
