@@ -145,7 +145,7 @@
                 <exclude>io/akkord/persistence/store/GraphIndex*</exclude>
                 <exclude>io/akkord/persistence/store/GraphHistories*</exclude>
                 <exclude>io/akkord/persistence/store/HistoryPage*</exclude>
-                <exclude>io/akkord/persistence/store/IndexUnusableException*</exclude>
+                <exclude>io/akkord/persistence/migration/**</exclude>
                 <exclude>io/akkord/persistence/store/StoredSnapshot*</exclude>
                 <exclude>**/package-info.class</exclude>
                 <exclude>io/akkord/persistence/store/IndexChanges*</exclude>

@@ -1,7 +1,6 @@
 package io.akkord.persistence.lease;
 
 import io.akkord.core.membership.LeaseRow;
-import io.akkord.persistence.postgres.AddedTables;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
 import java.sql.Connection;
@@ -72,7 +71,7 @@ public final class LeaseRows implements AutoCloseable {
                 RENEW,
                 holder.id(),
                 holder.address(),
-                AddedTables.LEASE_PREFIX + holder.process(),
+                IndexTables.LEASE_PREFIX + holder.process(),
                 holder.lease().toMillis(),
                 row.renewal(),
                 row.isMember(),
@@ -98,8 +97,8 @@ public final class LeaseRows implements AutoCloseable {
 
     /** The row of an older node, which is never admitted, has no prefix. */
     private static String process(String stored) {
-        return stored.startsWith(AddedTables.LEASE_PREFIX)
-                ? stored.substring(AddedTables.LEASE_PREFIX.length())
+        return stored.startsWith(IndexTables.LEASE_PREFIX)
+                ? stored.substring(IndexTables.LEASE_PREFIX.length())
                 : stored;
     }
 

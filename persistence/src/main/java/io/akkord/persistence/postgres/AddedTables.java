@@ -1,6 +1,5 @@
 package io.akkord.persistence.postgres;
 
-import io.akkord.core.graph.FormatVersion;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -11,14 +10,11 @@ import java.util.stream.Stream;
 /** The tables of a schema beside those of Akka Persistence: the index of graphs, leases, results, the timeline and the outbox. */
 public record AddedTables(String schema) {
 
-    /** Begins the column {@code process} in the lease rows of this version. */
-    public static final String LEASE_PREFIX = FormatVersion.CURRENT + ":";
-
-    /** The name of the constraint that admits only those rows. An older node shows it in its log. */
+    /** The name of the constraint that admits only the lease rows of this version. An older node shows it in its log. */
     public static final String FENCE_NAME = "needs_akkord_0_5_or_later";
 
     public static final String FENCE =
-            FENCE_NAME + " CHECK (cluster IS NULL OR starts_with(process, '" + LEASE_PREFIX + "'))";
+            FENCE_NAME + " CHECK (cluster IS NULL OR starts_with(process, '" + IndexTables.LEASE_PREFIX + "'))";
 
     private static final String SCRIPT = Stream.of("leases.sql", "results.sql", "timelines.sql", "outbox.sql")
             .map(PostgresSchema::script)

@@ -1,6 +1,7 @@
 package io.akkord.persistence.postgres;
 
 import io.akkord.api.GraphId;
+import io.akkord.core.graph.FormatVersion;
 import io.akkord.persistence.store.StoredName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -12,6 +13,9 @@ import java.util.Optional;
 
 /** The tables of the index of graphs in a schema, and what both coordinators and tools do with them. */
 public record IndexTables(String schema) {
+
+    /** Begins the column {@code process} in the lease rows of this version. */
+    public static final String LEASE_PREFIX = FormatVersion.CURRENT + ":";
 
     private static final String CREATE = """
             -- Whether each graph that has a history is open or has ended. It is written in the same commit as the events.
