@@ -100,7 +100,8 @@ class DatabaseOverwritesTest {
         schema = "overwritten" + ++schemas;
         String user = TestDatabase.USER + (in == MARIADB ? "@'127.0.0.1'" : "");
         in.administer(inSchema("CREATE SCHEMA $; " + tables + "; INSERT INTO $.target (id) VALUES (1);"
-                + (in == POSTGRESQL ? "GRANT USAGE ON SCHEMA $" : "GRANT CREATE TEMPORARY TABLES ON streams.*") + " TO " + user + "; GRANT SELECT, INSERT, DELETE ON $.target TO " + user));
+                + (in == POSTGRESQL ? "GRANT USAGE ON SCHEMA $" : "GRANT CREATE TEMPORARY TABLES ON streams.*") + " TO "
+                + user + "; GRANT SELECT, INSERT, DELETE ON $.target TO " + user));
     }
 
     private void overwrite(TestDatabase in) throws Exception {
