@@ -240,7 +240,7 @@ public final class WaitTable {
         return signals.computeIfAbsent(name, any -> new ArrayList<>());
     }
 
-    /** The task takes the oldest signal of its name and type, if there is one.  */
+    /** The task takes the oldest signal of its name and type, if there is one. */
     public void takeSignal(int task) {
         Awaited.Signal wait = (Awaited.Signal) awaited(task);
         int place = placeFor(wait);

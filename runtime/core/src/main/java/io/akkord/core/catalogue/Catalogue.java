@@ -14,7 +14,7 @@ import java.util.Optional;
  * that has stopped comes back, and it has ended graphs pruned according to the retention policy.
  */
 public final class Catalogue {
-    /** The number of graphs that are pruned together . */
+    /** The number of graphs that are pruned together. */
     public static final int PRUNING_BATCH = 256;
 
     private static final Duration TICK = Duration.ofSeconds(1);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Recovers attributes from the messages in which release 0.3 expresses them.  */
+/** Recovers attributes from the messages in which release 0.3 expresses them. */
 public final class MessageAttributes {
     private static final Pattern PAUSED = Pattern.compile("(?s)paused by .*? at (\\d{4}-[-\\dT:]+Z)");
     private static final Pattern RETRYING = Pattern.compile("retrying since (\\S+Z): ");

@@ -92,7 +92,7 @@ public sealed interface ToSupervisor
      */
     record OperationsChanged(int first, int count, int[] operations, long[] fingerprints) implements ToSupervisor {
 
-        /** A report about no rows says that sent code is back.  */
+        /** A report about no rows says that sent code is back. */
         public static OperationsChanged foundCode() {
             return new OperationsChanged(0, 0, new int[0], new long[0]);
         }

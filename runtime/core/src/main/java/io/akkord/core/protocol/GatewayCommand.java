@@ -13,7 +13,7 @@ public sealed interface GatewayCommand {
     /** Deletes a graph that has ended, and frees its name. Answer: {@link ClientReply.Deleted}, or Refused. */
     record DeleteGraph(String graph, Recipient<ClientReply> replyTo) implements GatewayCommand {}
 
-    /** As {@link DeleteGraph}, but the name stays taken.  */
+    /** As {@link DeleteGraph}, but the name stays taken. */
     record PruneHistory(String graph, Recipient<ClientReply> replyTo) implements GatewayCommand {}
 
     /** Answer: {@link ClientReply.Graphs}. */

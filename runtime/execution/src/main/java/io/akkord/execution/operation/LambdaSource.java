@@ -82,7 +82,7 @@ final class LambdaSource {
         return known.get(kind);
     }
 
-    /** The fingerprint of the code behind the class, which is computed once . */
+    /** The fingerprint of the code behind the class, which is computed once. */
     long codeFingerprint(LongSupplier compute) {
         Long found = codeFingerprint;
         if (found == null) {

@@ -2,7 +2,7 @@ package io.akkord.execution.transfer;
 
 import org.jspecify.annotations.Nullable;
 
-/** A worker's request for a whole result, which the holder may redirect to a relay.  */
+/** A worker's request for a whole result, which the holder may redirect to a relay. */
 public record RelayRequest(String graph, int task, Relay receiver) {
 
     /**

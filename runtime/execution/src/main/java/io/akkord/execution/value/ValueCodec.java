@@ -133,7 +133,7 @@ public final class ValueCodec {
 
     /**
      * A codec for values that several graphs or clients read. It encodes whole values and states in the oldest format, unless that
-     * would change the value .
+     * would change the value.
      */
     public ValueCodec forSharedValues() {
         return new ValueCodec(this, naming, FormatVersion.OLDEST, true);

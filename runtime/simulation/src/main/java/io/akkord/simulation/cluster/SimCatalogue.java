@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
-/** Hosts the production {@link Catalogue}.  */
+/** Hosts the production {@link Catalogue}. */
 final class SimCatalogue implements CatalogueHost {
     private final SimCluster cluster;
     private final Timers timers;

@@ -56,7 +56,7 @@ public final class Growth {
         return in.bytes();
     }
 
-    /** Compresses an encoded segment.  */
+    /** Compresses an encoded segment. */
     public static byte[] compressed(byte[] segment) {
         try (InputStream in = new DeflaterInputStream(new ByteArrayInputStream(segment))) {
             return segment.length > MOST_INFLATED_BYTES ? segment : in.readAllBytes();

@@ -177,7 +177,7 @@ public sealed interface GraphEvent {
         /** The try before it failed, and its retry was recorded. */
         public static final byte REASON_RETRY = 5;
 
-        /** The task had stalled, and its worker has given it back.  */
+        /** The task had stalled, and its worker has given it back. */
         public static final byte REASON_MOVED = 6;
     }
 

@@ -147,7 +147,7 @@ final class EventAppliers {
 
     private void receive(GraphEvent.SignalReceived signal, List<String> types) {
         truth.waits.receive(signal.id(), signal.name(), signal.value(), types);
-        // The snapshots of a first run may have a format without the times of arrival.
+        // A first run forgets no signal, so that a stored journal replays to the state that it had.
         if (truth.inheritance.hasEarlierRuns()) {
             truth.waits.mayForget(signal.id(), types, signal.wallMillis());
         }

@@ -59,7 +59,7 @@ public final class LoadSurvey {
         }
     }
 
-    /** Sends the reports that are due.  */
+    /** Sends the reports that are due. */
     public LoadByCoordinator run(Collection<WorkerGraph> graphs, ToLongFunction<String> registrations) {
 
         List<RunningBody> running = port.running(0);

@@ -241,7 +241,7 @@ public final class TaskRow {
         return !options.limits().isEmpty();
     }
 
-    /** Its position in the line of a limit.  */
+    /** Its position in the line of a limit. */
     public Precedence precedence() {
         return new Precedence(options.priority(), graph.submittedMillis);
     }
