@@ -6,7 +6,7 @@ set "AKKORD_LAUNCHER=%~f0"
 set "root=%~dp0."
 set "action=%~1"
 set "jars=%root%\..\lib"
-if exist "%root%\pom.xml" set "jars=%root%\cluster-config\tools\launcher\target"
+if exist "%root%\pom.xml" set "jars=%root%\runtime\tools\launcher\target"
 
 set "java=java.exe"
 if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java.exe"

@@ -36,29 +36,31 @@
   <modules>
     <module>bom</module>
     <module>runtime</module>
+    <module>samples/verification/simulation</module>
+    <module>samples/verification/storage-testkit</module>
     <module>persistence</module>
-    <module>actors</module>
-    <module>cluster-config/logging</module>
-    <module>cluster-config/node</module>
-    <module>cluster-config/tools/cli</module>
-    <module>cluster-config/tools/testkit</module>
-    <module>cluster-config/tools/http</module>
+    <module>actors/engine</module>
+    <module>runtime/tools/logging</module>
+    <module>actors/node</module>
+    <module>runtime/tools/cli</module>
+    <module>samples/verification/testkit</module>
+    <module>runtime/tools/http</module>
     <module>cluster-config/deploy/scaling</module>
-    <module>cluster-config/tools/console</module>
+    <module>runtime/tools/console</module>
     <module>cluster-config/deploy/kubernetes</module>
-    <module>cluster-config</module>
-    <module>cluster-config/client</module>
-    <module>cluster-config/all</module>
-    <module>cluster-config/spring</module>
-    <module>cluster-config/opentelemetry</module>
-    <module>cluster-config/tools/sql</module>
-    <module>cluster-config/tools/jdbc</module>
-    <module>cluster-config/tools/predict</module>
-    <module>cluster-config/tools/launcher</module>
+    <module>actors/entry</module>
+    <module>cluster-config/deploy/client</module>
+    <module>cluster-config/deploy/all</module>
+    <module>runtime/integrations/spring</module>
+    <module>runtime/integrations/opentelemetry</module>
+    <module>runtime/tools/sql</module>
+    <module>runtime/integrations/jdbc</module>
+    <module>runtime/tools/predict</module>
+    <module>runtime/tools/launcher</module>
     <module>samples/examples</module>
-    <module>samples/benchmarks</module>
-    <module>samples/chaos</module>
-    <module>samples/fuzz</module>
+    <module>samples/verification/benchmarks</module>
+    <module>samples/verification/chaos</module>
+    <module>samples/verification/fuzz</module>
     <module>samples</module>
   </modules>
 
@@ -978,7 +980,7 @@
       <!-- Adds the second tier of tests, which starts servers and clusters of processes. -->
       <id>system-tests</id>
       <modules>
-        <module>samples/system-tests</module>
+        <module>samples/verification/system-tests</module>
       </modules>
       <properties>
         <excludedGroups>kubernetes,release</excludedGroups>

@@ -18,12 +18,10 @@
     <module>api</module>
     <module>core</module>
     <module>execution</module>
-    <module>simulation</module>
-    <module>storage-testkit</module>
-    <module>storage</module>
-    <module>storage-hadoop</module>
-    <module>formats</module>
-    <module>database</module>
+    <module>io/storage</module>
+    <module>io/storage-hadoop</module>
+    <module>io/formats</module>
+    <module>connectors/database</module>
     <module>collections/array</module>
     <module>collections/image</module>
     <module>collections/bag</module>
@@ -32,8 +30,8 @@
     <module>collections/learn</module>
     <module>collections/stream</module>
     <module>collections/network</module>
-    <module>collections/table-delta</module>
-    <module>collections/table-iceberg</module>
+    <module>connectors/delta</module>
+    <module>connectors/iceberg</module>
   </modules>
 
   <profiles>

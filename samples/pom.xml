@@ -131,7 +131,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.basedir}/../cluster-config/tools/launcher/target/lib</outputDirectory>
+              <outputDirectory>${project.basedir}/../runtime/tools/launcher/target/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>

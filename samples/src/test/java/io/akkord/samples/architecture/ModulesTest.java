@@ -16,11 +16,11 @@ import org.junit.jupiter.api.TestFactory;
 /** A module's pom says which other modules it can see. This test says which of them it may use. */
 class ModulesTest {
 
-    private static final String NODE = "api core execution persistence actors node";
+    private static final String NODE = "api core execution persistence engine node";
     private static final String TOOLS = NODE + " simulation cli";
     private static final String COLLECTIONS = "storage array image bag table stream learn network";
     private static final String SAMPLES =
-            TOOLS + " " + COLLECTIONS + " cluster-config http console testkit storage-testkit";
+            TOOLS + " " + COLLECTIONS + " entry http console testkit storage-testkit";
 
     /** By the last name of each folder. A module may use only modules that stand above it, so there is no cycle. */
     private static final Map<String, List<String>> MAY_USE = table(
@@ -37,19 +37,19 @@ class ModulesTest {
             "bag: api storage formats",
             "image: api storage array bag",
             "table: api storage formats database array bag",
-            "table-delta: api storage table",
-            "table-iceberg: api storage table",
+            "delta: api storage table",
+            "iceberg: api storage table",
             "stream: api storage formats database bag table",
             "learn: api storage formats array image bag table",
             "network: api storage array image bag table learn",
             "persistence: api core execution storage database",
-            "actors: api core execution persistence",
+            "engine: api core execution persistence",
             "logging: api",
-            "node: api core execution persistence actors",
+            "node: api core execution persistence engine",
             "cli: simulation " + NODE,
             "http: " + NODE,
-            "cluster-config: " + NODE,
-            "spring: cluster-config " + NODE,
+            "entry: " + NODE,
+            "spring: entry " + NODE,
             "opentelemetry: api core execution",
             "testkit: " + TOOLS,
             "console: http " + TOOLS,
@@ -58,7 +58,7 @@ class ModulesTest {
             "predict: storage array image bag table learn sql console " + TOOLS,
             "scaling: " + TOOLS,
             "kubernetes: scaling " + TOOLS,
-            "launcher: cluster-config table stream " + TOOLS,
+            "launcher: entry table stream " + TOOLS,
             "examples: " + SAMPLES,
             "benchmarks: examples " + SAMPLES,
             "chaos: examples " + SAMPLES,

@@ -1,0 +1,146 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.akkord</groupId>
+    <artifactId>akkord-parent</artifactId>
+    <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>akkord-actors</artifactId>
+  <name>Akkord: actors</name>
+  <description>Protocol, graph supervisor, worker, task actor, client: Akka shells around the core.</description>
+
+  <properties>
+    <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
+    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
+    <parameter.names>false</parameter.names>
+    <!-- These tests often wait for timeouts, and most other modules wait for this one. -->
+    <forkCount>2</forkCount>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-execution</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-persistence</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-cluster-typed_${scala.binary.version}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-cluster-sharding-typed_${scala.binary.version}</artifactId>
+    </dependency>
+    <!-- A library of sharding brings an older version, which cannot read the class files of Java 25. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-stream_${scala.binary.version}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-slf4j_${scala.binary.version}</artifactId>
+    </dependency>
+    <!-- Every actor system starts these serializers if they are present, so a program has to ask for them (ADR 5). -->
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-serialization-jackson_${scala.binary.version}</artifactId>
+      <optional>true</optional>
+      <!-- Akkord compresses no payload, and Kafka's client brings the maintained fork of this library. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.lz4</groupId>
+          <artifactId>lz4-java</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-actor-testkit-typed_${scala.binary.version}</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-persistence-testkit_${scala.binary.version}</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- For akkord-client, without what only nodes run. Made before the tests: UserProjectsTest checks that it lacks nothing. -->
+          <execution>
+            <id>client</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>client</classifier>
+              <archive>
+                <addMavenDescriptor>false</addMavenDescriptor>
+              </archive>
+              <excludes>
+                <exclude>io/akkord/actors/supervisor/**</exclude>
+                <exclude>io/akkord/actors/worker/**</exclude>
+                <exclude>io/akkord/actors/catalogue/**</exclude>
+                <exclude>io/akkord/actors/gateway/**</exclude>
+                <exclude>io/akkord/actors/guard/**</exclude>
+                <exclude>io/akkord/actors/outbox/**</exclude>
+                <exclude>io/akkord/actors/inline/**</exclude>
+                <exclude>io/akkord/actors/membership/WorkerDirectory*</exclude>
+                <exclude>io/akkord/actors/membership/WorkerRemoval*</exclude>
+                <exclude>io/akkord/actors/membership/Lea*</exclude>
+                <exclude>io/akkord/actors/admin/**</exclude>
+                <exclude>io/akkord/actors/measure/**</exclude>
+                <exclude>io/akkord/actors/entity/**</exclude>
+                <exclude>io/akkord/actors/statistics/**</exclude>
+                <exclude>io/akkord/actors/NodeRuntime*</exclude>
+                <exclude>io/akkord/actors/node/BucketCode*</exclude>
+                <exclude>io/akkord/actors/index/**</exclude>
+                <exclude>io/akkord/actors/node/SpillLog*</exclude>
+                <exclude>io/akkord/actors/membership/JoinCheck*</exclude>
+                <exclude>io/akkord/actors/membership/LatestWorkers*</exclude>
+                <exclude>io/akkord/actors/membership/Trusting*</exclude>
+                <exclude>%regex[io/akkord/actors/(?!protocol|serialization).*package-info.class]</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
