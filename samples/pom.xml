@@ -119,9 +119,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <configuration>
-          <includeScope>runtime</includeScope>
-        </configuration>
         <executions>
           <!-- The libraries of the samples join those of the launcher. -->
           <execution>
@@ -132,6 +129,7 @@
             </goals>
             <configuration>
               <outputDirectory>${project.basedir}/../runtime/tools/launcher/target/lib</outputDirectory>
+              <includeScope>runtime</includeScope>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
@@ -144,6 +142,7 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/classpath.txt</outputFile>
+              <includeScope>runtime</includeScope>
               <prefix>.</prefix>
               <fileSeparator>/</fileSeparator>
               <pathSeparator>:</pathSeparator>

@@ -179,9 +179,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <configuration>
-          <includeScope>runtime</includeScope>
-        </configuration>
         <executions>
           <!-- All jars in one folder: class data sharing needs jars, not class folders. -->
           <execution>
@@ -192,6 +189,7 @@
             </goals>
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <includeScope>runtime</includeScope>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
@@ -204,6 +202,7 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/classpath.txt</outputFile>
+              <includeScope>runtime</includeScope>
               <prefix>.</prefix>
               <fileSeparator>/</fileSeparator>
               <pathSeparator>:</pathSeparator>

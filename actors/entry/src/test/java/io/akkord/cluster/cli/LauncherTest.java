@@ -81,11 +81,11 @@ class LauncherTest {
     void aChangedSourceBuildsAgainButAChangedTestDoesNot() throws Exception {
         maven();
         run("--version");
-        Path test = root.resolve("actors/engine/src/test/java/ATest.java");
+        Path test = root.resolve("actors/src/test/java/ATest.java");
         Files.createDirectories(test.getParent());
         age(Files.writeString(test, "class ATest {}"), -100);
         assertThat(run("--version").err()).isEmpty();
-        age(Files.writeString(root.resolve("actors/engine/src/main/java/A.java"), "class A {}"), -100);
+        age(Files.writeString(root.resolve("actors/src/main/java/A.java"), "class A {}"), -100);
         assertThat(run("--version").err()).contains("building");
         environment.put("AKKORD_NO_BUILD", "1");
         assertThat(run("--version").err()).doesNotContain("building");
@@ -97,7 +97,7 @@ class LauncherTest {
         age(Files.writeString(directory.resolve("saved"), ""), -50);
         age(Files.writeString(directory.resolve("written"), ""), -100);
         String afterwards =
-                "; echo 'class A {}' >actors/engine/src/main/java/A.java; touch -r ../saved actors/engine/src/main/java/A.java"
+                "; echo 'class A {}' >actors/src/main/java/A.java; touch -r ../saved actors/engine/src/main/java/A.java"
                         + "; touch -r ../written samples/target/akkord-samples-1.jar\n";
         Files.writeString(
                 bin.resolve("mvn"), Files.readString(bin.resolve("mvn")).strip() + afterwards);
