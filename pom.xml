@@ -39,6 +39,7 @@
     <module>samples/verification/simulation</module>
     <module>samples/verification/storage-testkit</module>
     <module>persistence</module>
+    <module>runtime/legacy</module>
     <module>actors/engine</module>
     <module>runtime/tools/logging</module>
     <module>actors/node</module>

@@ -22,4 +22,14 @@ public final class Sums {
     public static Term sum(Term[] terms, Term last) {
         return new Term(Arrays.stream(terms).mapToInt(Term::value).sum() + last.value());
     }
+
+    /** It was a static method of another class. */
+    public static int square(int value) {
+        return value * value;
+    }
+
+    /** It was a method of {@link Term}. */
+    public static int negate(Term term) {
+        return -term.value();
+    }
 }

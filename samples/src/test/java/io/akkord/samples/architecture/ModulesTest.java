@@ -19,8 +19,7 @@ class ModulesTest {
     private static final String NODE = "api core execution persistence engine node";
     private static final String TOOLS = NODE + " simulation cli";
     private static final String COLLECTIONS = "storage array image bag table stream learn network";
-    private static final String SAMPLES =
-            TOOLS + " " + COLLECTIONS + " entry http console testkit storage-testkit";
+    private static final String SAMPLES = TOOLS + " " + COLLECTIONS + " entry http console testkit storage-testkit";
 
     /** By the last name of each folder. A module may use only modules that stand above it, so there is no cycle. */
     private static final Map<String, List<String>> MAY_USE = table(
@@ -43,6 +42,7 @@ class ModulesTest {
             "learn: api storage formats array image bag table",
             "network: api storage array image bag table learn",
             "persistence: api core execution storage database",
+            "legacy: api core execution storage formats array bag image table stream learn persistence",
             "engine: api core execution persistence",
             "logging: api",
             "node: api core execution persistence engine",

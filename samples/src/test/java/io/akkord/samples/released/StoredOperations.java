@@ -10,9 +10,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.List;
 import java.util.TreeSet;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -52,8 +52,7 @@ final class StoredOperations {
                     public void visitInvokeDynamicInsn(String method, String type, Handle maker, Object... arguments) {
                         if (Type.getReturnType(type).getDescriptor().startsWith("L" + OPERATION)) {
                             Handle called = (Handle) arguments[1];
-                            lines.add(name(called.getOwner(), called.getName(), called.getDesc()) + " "
-                                    + called.getTag());
+                            lines.add(line(called.getOwner(), called.getName(), called.getDesc(), called.getTag()));
                         }
                     }
                 };
@@ -61,8 +60,10 @@ final class StoredOperations {
         };
     }
 
-    private static String name(String owner, String method, String descriptor) {
-        return NAMES.first(owner.replace('/', '.')) + "#" + method + NAMES.firstIn(descriptor);
+    private static String line(String owner, String method, String descriptor, int kind) {
+        StableNames.Method first =
+                NAMES.first(new StableNames.Method(owner.replace('/', '.'), method, descriptor, kind));
+        return first.className() + "#" + first.name() + first.descriptor() + " " + first.kind();
     }
 
     /** A line as it stands in a journal of a build with other class files. */
@@ -84,9 +85,7 @@ final class StoredOperations {
 
     /** What the operations take, and operations that are values: both are stored with graphs too. */
     static Collection<String> values(Collection<String> operations) {
-        List<String> names = operations.stream()
-                .map(line -> line.substring(0, line.indexOf(' ')))
-                .toList();
+
         Shapes shapes = new Shapes();
         for (JavaClass each : Classes.ofLibraries()) {
             Class<?> type = each.reflect();
@@ -95,8 +94,13 @@ final class StoredOperations {
                 shapes.with(type);
             }
             for (Method method : type.getDeclaredMethods()) {
-                if (names.contains(
-                        name(Type.getInternalName(type), method.getName(), Type.getMethodDescriptor(method)))) {
+                int kind = Modifier.isStatic(method.getModifiers())
+                        ? MethodHandleInfo.REF_invokeStatic
+                        : type.isInterface()
+                                ? MethodHandleInfo.REF_invokeInterface
+                                : MethodHandleInfo.REF_invokeVirtual;
+                if (operations.contains(
+                        line(type.getName(), method.getName(), Type.getMethodDescriptor(method), kind))) {
                     Arrays.stream(method.getGenericParameterTypes()).forEach(shapes::with);
                 }
             }

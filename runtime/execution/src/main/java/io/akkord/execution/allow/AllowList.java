@@ -7,7 +7,6 @@ import io.akkord.api.RetryPolicy;
 import io.akkord.api.Schedule;
 import io.akkord.api.Update;
 import io.akkord.execution.kotlin.KotlinClasses;
-import io.akkord.execution.naming.StableNames;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.List;
@@ -143,9 +142,8 @@ public final class AllowList {
         }
     }
 
-    /** Whether a method may be called; {@code modifiers} are its own, {@code owner} the class by which it was named. */
-    public boolean permitsMethod(Class<?> owner, String method, String descriptor, int modifiers) {
-        String className = StableNames.of(owner);
+    /** Whether a method may be called; {@code modifiers} are its own, {@code owner} the class that has it on this node. */
+    public boolean permitsMethod(String className, Class<?> owner, String method, String descriptor, int modifiers) {
         if (everything || methods.contains(className + "#" + method + descriptor)) {
             return true;
         }

@@ -1,9 +1,11 @@
 package io.akkord.execution.naming;
 
+import io.akkord.core.graph.OperationSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandleInfo;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,16 +23,25 @@ import org.jspecify.annotations.Nullable;
  * The names by which classes travel and are stored. A user's class has its own. A class of one of Akkord's libraries keeps the
  * first that it had, wherever it has moved since: so each build finds what an earlier one has stored, and names it alike.
  *
- * <p>A library is a package {@code io.akkord.NAME} in which there is a file {@value #FILE}. A line of it is {@code
- * first.Name=present.Name}; nested classes follow theirs. If the meaning of an operation has changed with version 5, the file
- * {@value #CHANGES} beside it has a line {@code first.Name.method=methodWithFormerMeaning}. Safe for use by several threads.
+ * <p>A library is a package {@code io.akkord.NAME} in which there is a file {@value #FILE} with lines of three kinds:
+ *
+ * <ul>
+ *   <li>{@code first.Name=present.Name} for a class. Nested classes follow it.
+ *   <li>{@code first.Name#method=present.Name#method} for a static method that has moved to another class.
+ *   <li>{@code first.Name#this.method=present.Name#method} for an instance method that has become a static one, whose first parameter
+ *       is the receiver.
+ * </ul>
+ *
+ * <p>The module for old data has such a file for what has left the libraries. Safe for use by several threads.
  */
 public final class StableNames {
 
-    static final String FILE = "moved-classes.properties";
+    static final String FILE = "moved.properties";
 
     private static final String CHANGES = "changed-operations.properties";
     private static final String ROOT = "io.akkord.";
+    private static final String OLD_DATA = ROOT + "legacy.";
+    private static final String OF_INSTANCE = "this.";
     private static final Pattern IN_DESCRIPTOR = Pattern.compile("L(io/akkord/[^;]+);");
 
     private static final ClassValue<String> FIRST = new ClassValue<>() {
@@ -76,7 +87,59 @@ public final class StableNames {
 
     /** The name that a class has where the loader finds it. */
     public String present(String name) {
-        return rename(name, each -> moved(each, moves(each).map(Moves::present)));
+        return rename(name, each -> moved(moved(each, presentNames(each)), presentNames(OLD_DATA)));
+    }
+
+    /** A method as an operation names it; the kind is a constant of {@link MethodHandleInfo}. */
+    public record Method(String className, String name, String descriptor, int kind) {
+        public static Method of(OperationSpec operation) {
+            return new Method(
+                    operation.className(), operation.methodName(), operation.signature(), operation.methodKind());
+        }
+    }
+
+    /** Returns where the loader finds a method that travels by this name. */
+    public Method present(Method stored) {
+        boolean isStatic = stored.kind() == MethodHandleInfo.REF_invokeStatic;
+        String line = stored.className() + "#" + (isStatic ? "" : OF_INSTANCE) + stored.name();
+        String[] moved = presentNames(line)
+                .map(names -> names.get(line))
+                .or(() -> presentNames(OLD_DATA).map(names -> names.get(line)))
+                .map(found -> found.split("#"))
+                .orElse(null);
+        if (moved == null) {
+            return new Method(
+                    present(stored.className()), stored.name(), presentIn(stored.descriptor()), stored.kind());
+        }
+        String receiver = isStatic ? "" : "L" + stored.className().replace('.', '/') + ";";
+        return new Method(
+                moved[0],
+                moved[1],
+                presentIn("(" + receiver + stored.descriptor().substring(1)),
+                MethodHandleInfo.REF_invokeStatic);
+    }
+
+    /** Returns the name by which a method travels. */
+    public Method first(Method present) {
+        String descriptor = firstIn(present.descriptor());
+        String[] first = moves(present.className())
+                .map(library -> library.first().get(present.className() + "#" + present.name()))
+                .map(found -> found.split("#"))
+                .orElse(null);
+        if (first == null) {
+            return new Method(first(present.className()), present.name(), descriptor, present.kind());
+        }
+        return first[1].startsWith(OF_INSTANCE)
+                ? new Method(
+                        first[0],
+                        first[1].substring(OF_INSTANCE.length()),
+                        "(" + descriptor.substring(descriptor.indexOf(';') + 1),
+                        MethodHandleInfo.REF_invokeVirtual)
+                : new Method(first[0], first[1], descriptor, present.kind());
+    }
+
+    private Optional<Map<String, String>> presentNames(String nameInLibrary) {
+        return moves(nameInLibrary).map(Moves::present);
     }
 
     /** The name by which a class travels that the loader finds by this one. */

@@ -5,6 +5,7 @@ import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.naming.StableNames;
+import io.akkord.execution.naming.StableNames.Method;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodHandles;
@@ -16,12 +17,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Methods by name. Judged by the allow-list before the class is loaded, and again before it is initialised. */
 final class MethodFinder {
 
-    private record Name(String className, String method, String signature, int kind) {}
-
     private final AllowList allowed;
     private final ClassLoader loader;
     private final StableNames names;
-    private final Map<Name, MethodHandle> found = new ConcurrentHashMap<>();
+    private final Map<Method, MethodHandle> found = new ConcurrentHashMap<>();
 
     MethodFinder(AllowList allowed, ClassLoader loader) {
         this.allowed = allowed;
@@ -31,7 +30,7 @@ final class MethodFinder {
 
     /** The method, for an instance method with the object as first parameter. */
     MethodHandle find(OperationSpec spec) {
-        Name name = new Name(spec.className(), spec.methodName(), spec.signature(), spec.methodKind());
+        Method name = Method.of(spec);
         MethodHandle known = found.get(name);
         if (known == null) {
             known = look(spec);
@@ -65,7 +64,7 @@ final class MethodFinder {
                     spec.className(), spec.methodName().isEmpty() ? "apply" : spec.methodName(), spec.signature());
         }
         try {
-            return ClassBytes.load(loader, names.present(spec.className()));
+            return ClassBytes.load(loader, names.present(Method.of(spec)).className());
         } catch (ClassNotFoundException | LinkageError e) {
             throw missing(spec, e);
         }
@@ -73,12 +72,13 @@ final class MethodFinder {
 
     private MethodHandle look(OperationSpec spec) {
         Class<?> owner = classOf(spec);
-        MethodType type = typeOf(spec);
+        Method present = names.present(Method.of(spec));
+        MethodType type = typeOf(spec, present);
         MethodHandles.Lookup lookup = lookupIn(owner);
         MethodHandle handle;
         int modifiers;
         try {
-            handle = find(lookup, owner, spec, type);
+            handle = find(lookup, owner, present, type);
             modifiers = lookup.revealDirect(handle).getModifiers();
         } catch (NoSuchMethodException e) {
             throw new OperationMissingException(
@@ -98,21 +98,21 @@ final class MethodFinder {
                             + " cannot be called from here: " + e.getMessage(),
                     e);
         }
-        if (!allowed.permitsMethod(owner, spec.methodName(), spec.signature(), modifiers)) {
+        if (!allowed.permitsMethod(spec.className(), owner, spec.methodName(), spec.signature(), modifiers)) {
             throw allowed.refusal(spec.className(), spec.methodName(), spec.signature());
         }
         return handle.asFixedArity();
     }
 
-    private static MethodHandle find(MethodHandles.Lookup lookup, Class<?> owner, OperationSpec spec, MethodType type)
+    private static MethodHandle find(MethodHandles.Lookup lookup, Class<?> owner, Method method, MethodType type)
             throws NoSuchMethodException, IllegalAccessException {
-        return switch (spec.methodKind()) {
-            case MethodHandleInfo.REF_invokeStatic -> lookup.findStatic(owner, spec.methodName(), type);
+        return switch (method.kind()) {
+            case MethodHandleInfo.REF_invokeStatic -> lookup.findStatic(owner, method.name(), type);
             case MethodHandleInfo.REF_newInvokeSpecial -> lookup.findConstructor(owner, type);
             case MethodHandleInfo.REF_invokeVirtual,
                     MethodHandleInfo.REF_invokeSpecial,
-                    MethodHandleInfo.REF_invokeInterface -> lookup.findVirtual(owner, spec.methodName(), type);
-            default -> throw new NoSuchMethodException("no method has the kind " + spec.methodKind());
+                    MethodHandleInfo.REF_invokeInterface -> lookup.findVirtual(owner, method.name(), type);
+            default -> throw new NoSuchMethodException("no method has the kind " + method.kind());
         };
     }
 
@@ -125,9 +125,9 @@ final class MethodFinder {
         }
     }
 
-    private MethodType typeOf(OperationSpec spec) {
+    private MethodType typeOf(OperationSpec spec, Method present) {
         try {
-            return MethodType.fromMethodDescriptorString(names.presentIn(spec.signature()), loader);
+            return MethodType.fromMethodDescriptorString(present.descriptor(), loader);
         } catch (TypeNotPresentException | LinkageError e) {
             throw missing(spec, e);
         } catch (IllegalArgumentException e) {

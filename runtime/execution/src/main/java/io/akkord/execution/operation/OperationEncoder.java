@@ -202,12 +202,14 @@ public final class OperationEncoder implements ValueEncoder {
             refuseAssignment(operation, shown);
         }
         byte[] captured = Captured.encode(codec, lambda, shown);
+        StableNames.Method first = names.first(
+                new StableNames.Method(className, method, lambda.getImplMethodSignature(), lambda.getImplMethodKind()));
         OperationSpec spec = new OperationSpec(
                 kind,
-                names.first(className),
-                method,
-                names.firstIn(lambda.getImplMethodSignature()),
-                lambda.getImplMethodKind(),
+                first.className(),
+                first.name(),
+                first.descriptor(),
+                first.kind(),
                 captured,
                 fingerprint(operation, className),
                 !named,

@@ -23,7 +23,7 @@ class AllowListTest {
     public static final class Open {}
 
     private static boolean permits(AllowList list, Class<?> owner, String method, int modifiers) {
-        return list.permitsMethod(owner, method, "()V", modifiers);
+        return list.permitsMethod(owner.getName(), owner, method, "()V", modifiers);
     }
 
     @Test
@@ -111,9 +111,19 @@ class AllowListTest {
     @Test
     void aMethodIsAllowedByItsSignatureWhateverItsVisibility() {
         AllowList list = AllowList.of(List.of(AllowListTest.class.getName() + "#f(I)[Ljava/lang/String;"));
-        assertThat(list.permitsMethod(AllowListTest.class, "f", "(I)[Ljava/lang/String;", Modifier.PRIVATE))
+        assertThat(list.permitsMethod(
+                        AllowListTest.class.getName(),
+                        AllowListTest.class,
+                        "f",
+                        "(I)[Ljava/lang/String;",
+                        Modifier.PRIVATE))
                 .isTrue();
-        assertThat(list.permitsMethod(AllowListTest.class, "f", "(J)[Ljava/lang/String;", Modifier.PUBLIC))
+        assertThat(list.permitsMethod(
+                        AllowListTest.class.getName(),
+                        AllowListTest.class,
+                        "f",
+                        "(J)[Ljava/lang/String;",
+                        Modifier.PUBLIC))
                 .isFalse();
         assertThat(list.mayLoad(AllowListTest.class.getName())).isTrue();
         assertThat(list.permitsValue(AllowListTest.class.getName())).isFalse();
@@ -161,19 +171,29 @@ class AllowListTest {
     @Test
     void arithmeticOfTheJdkIsAlwaysAllowedButNotWhatReadsItsSurroundings() throws Exception {
         AllowList list = AllowList.of(List.of());
-        assertThat(list.permitsMethod(Integer.class, "sum", "(II)I", Modifier.PUBLIC | Modifier.STATIC))
-                .isTrue();
-        assertThat(list.permitsMethod(Math.class, "sqrt", "(D)D", Modifier.PUBLIC | Modifier.STATIC))
-                .isTrue();
-        assertThat(list.permitsMethod(String.class, "length", "()I", Modifier.PUBLIC))
+        assertThat(list.permitsMethod(
+                        Integer.class.getName(), Integer.class, "sum", "(II)I", Modifier.PUBLIC | Modifier.STATIC))
                 .isTrue();
         assertThat(list.permitsMethod(
-                        Integer.class, "getInteger", "(Ljava/lang/String;)Ljava/lang/Integer;", Modifier.PUBLIC))
+                        Math.class.getName(), Math.class, "sqrt", "(D)D", Modifier.PUBLIC | Modifier.STATIC))
+                .isTrue();
+        assertThat(list.permitsMethod(String.class.getName(), String.class, "length", "()I", Modifier.PUBLIC))
+                .isTrue();
+        assertThat(list.permitsMethod(
+                        Integer.class.getName(),
+                        Integer.class,
+                        "getInteger",
+                        "(Ljava/lang/String;)Ljava/lang/Integer;",
+                        Modifier.PUBLIC))
                 .isFalse();
-        assertThat(list.permitsMethod(Runtime.class, "exit", "(I)V", Modifier.PUBLIC))
+        assertThat(list.permitsMethod(Runtime.class.getName(), Runtime.class, "exit", "(I)V", Modifier.PUBLIC))
                 .isFalse();
         assertThat(list.permitsMethod(
-                        System.class, "getProperty", "(Ljava/lang/String;)Ljava/lang/String;", Modifier.PUBLIC))
+                        System.class.getName(),
+                        System.class,
+                        "getProperty",
+                        "(Ljava/lang/String;)Ljava/lang/String;",
+                        Modifier.PUBLIC))
                 .isFalse();
     }
 }

@@ -11,6 +11,7 @@ import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.trial.Sums;
+import java.lang.invoke.MethodHandleInfo;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,29 @@ class StableNamesTest {
                         + "Lio/akkord/trial/early/Adding$Term;");
         Object[] arguments = {new Sums.Term[] {new Sums.Term(1), new Sums.Term(2)}, new Sums.Term(4)};
         assertThat(resolver.resolve(spec).invoke(arguments)).isEqualTo(new Sums.Term(7));
+    }
+
+    @Test
+    void aMethodThatHasMovedToAnotherClassTravelsByItsFirstName() throws Throwable {
+        Operation1<Integer, Integer> square = Sums::square;
+        OperationSpec spec = encoder.operation(square, Task.Kind.CALL);
+
+        assertThat(StableNames.Method.of(spec))
+                .isEqualTo(
+                        new StableNames.Method(FIRST + "$Powers", "second", "(I)I", MethodHandleInfo.REF_invokeStatic));
+        assertThat(resolver.resolve(spec).invoke(new Object[] {3})).isEqualTo(9);
+    }
+
+    @Test
+    void anInstanceMethodThatHasBecomeStaticTravelsAsTheInstanceMethod() throws Throwable {
+        Operation1<Sums.Term, Integer> negate = Sums::negate;
+        OperationSpec spec = encoder.operation(negate, Task.Kind.CALL);
+
+        assertThat(StableNames.Method.of(spec))
+                .isEqualTo(
+                        new StableNames.Method(FIRST + "$Term", "negated", "()I", MethodHandleInfo.REF_invokeVirtual));
+        assertThat(resolver.resolve(spec).invoke(new Object[] {new Sums.Term(3)}))
+                .isEqualTo(-3);
     }
 
     @Test

@@ -68,15 +68,15 @@ public final class MayWait {
     private MayWait() {}
 
     public static boolean of(OperationSpec operation, ClassLoader loader) {
-        return operation.isDeclared()
-                || (!operation.className().isEmpty()
-                        && load(operation.className(), loader)
-                                .or(() -> load(new StableNames(loader).present(operation.className()), loader))
-                                .filter(type -> CODE.get(type)
-                                        .answers()
-                                        .computeIfAbsent(
-                                                operation.methodName(), name -> search(new Method(type, name))))
-                                .isPresent());
+        if (operation.isDeclared() || operation.className().isEmpty()) {
+            return operation.isDeclared();
+        }
+        StableNames.Method present = new StableNames(loader).present(StableNames.Method.of(operation));
+        return load(present.className(), loader)
+                .filter(type -> CODE.get(type)
+                        .answers()
+                        .computeIfAbsent(present.name(), name -> search(new Method(type, name))))
+                .isPresent();
     }
 
     private static boolean search(Method start) {
