@@ -38,12 +38,17 @@
     <module>runtime</module>
     <module>samples/verification/simulation</module>
     <module>samples/verification/storage-testkit</module>
-    <module>persistence</module>
+    <module>persistence/journal</module>
+    <module>persistence/leveldb</module>
+    <module>persistence/postgres</module>
+    <module>persistence/maintenance</module>
     <module>runtime/legacy</module>
     <module>actors/engine</module>
     <module>runtime/tools/logging</module>
+    <module>cluster-config/settings</module>
     <module>actors/node</module>
     <module>runtime/tools/cli</module>
+    <module>runtime/tools/simulate</module>
     <module>samples/verification/testkit</module>
     <module>runtime/tools/http</module>
     <module>cluster-config/deploy/scaling</module>
@@ -222,10 +227,6 @@
 
     <!-- The coverage agent puts itself in here; empty when it is off. -->
     <argLine/>
-    <!-- Modules with a jar for clients leave these out of their main classes. Records keep the names of their components anyway. -->
-    <parameter.names>true</parameter.names>
-    <!-- The jars of akkord-client have no copy of their pom, because their size is limited. -->
-    <jar.descriptor>true</jar.descriptor>
   </properties>
 
   <dependencyManagement>
@@ -703,7 +704,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <parameters>${parameter.names}</parameters>
+            <parameters>true</parameters>
             <!-- Each place that puts texts together would make its own code when it is reached first, at every start. -->
             <compilerArgument>-XDstringConcat=inline</compilerArgument>
             <showWarnings>true</showWarnings>
@@ -715,7 +716,6 @@
           <version>3.5.1</version>
           <configuration>
             <archive>
-              <addMavenDescriptor>${jar.descriptor}</addMavenDescriptor>
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>

@@ -75,7 +75,22 @@
       </dependency>
       <dependency>
         <groupId>io.akkord</groupId>
-        <artifactId>akkord-persistence</artifactId>
+        <artifactId>akkord-journal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-journal-leveldb</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-journal-postgres</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-journal-maintenance</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -135,6 +150,16 @@
       </dependency>
       <dependency>
         <groupId>io.akkord</groupId>
+        <artifactId>akkord-stream-kafka</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-stream-mqtt</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
         <artifactId>akkord-table</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -155,12 +180,22 @@
       </dependency>
       <dependency>
         <groupId>io.akkord</groupId>
+        <artifactId>akkord-settings</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
         <artifactId>akkord-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.akkord</groupId>
         <artifactId>akkord-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-simulate</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

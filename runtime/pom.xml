@@ -32,6 +32,8 @@
     <module>collections/network</module>
     <module>connectors/delta</module>
     <module>connectors/iceberg</module>
+    <module>connectors/kafka</module>
+    <module>connectors/mqtt</module>
   </modules>
 
   <profiles>

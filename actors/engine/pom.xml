@@ -15,9 +15,6 @@
   <description>Protocol, graph supervisor, worker, task actor, client: Akka shells around the core.</description>
 
   <properties>
-    <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
-    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
-    <parameter.names>false</parameter.names>
     <!-- These tests often wait for timeouts, and most other modules wait for this one. -->
     <forkCount>2</forkCount>
   </properties>
@@ -37,7 +34,19 @@
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
-      <artifactId>akkord-persistence</artifactId>
+      <artifactId>akkord-journal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-journal-leveldb</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-journal-postgres</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-journal-maintenance</artifactId>
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
@@ -94,53 +103,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <!-- For akkord-client, without what only nodes run. Made before the tests: UserProjectsTest checks that it lacks nothing. -->
-          <execution>
-            <id>client</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>client</classifier>
-              <archive>
-                <addMavenDescriptor>false</addMavenDescriptor>
-              </archive>
-              <excludes>
-                <exclude>io/akkord/actors/supervisor/**</exclude>
-                <exclude>io/akkord/actors/worker/**</exclude>
-                <exclude>io/akkord/actors/catalogue/**</exclude>
-                <exclude>io/akkord/actors/gateway/**</exclude>
-                <exclude>io/akkord/actors/guard/**</exclude>
-                <exclude>io/akkord/actors/outbox/**</exclude>
-                <exclude>io/akkord/actors/inline/**</exclude>
-                <exclude>io/akkord/actors/membership/WorkerDirectory*</exclude>
-                <exclude>io/akkord/actors/membership/WorkerRemoval*</exclude>
-                <exclude>io/akkord/actors/membership/Lea*</exclude>
-                <exclude>io/akkord/actors/admin/**</exclude>
-                <exclude>io/akkord/actors/measure/**</exclude>
-                <exclude>io/akkord/actors/entity/**</exclude>
-                <exclude>io/akkord/actors/statistics/**</exclude>
-                <exclude>io/akkord/actors/NodeRuntime*</exclude>
-                <exclude>io/akkord/actors/node/BucketCode*</exclude>
-                <exclude>io/akkord/actors/index/**</exclude>
-                <exclude>io/akkord/actors/node/SpillLog*</exclude>
-                <exclude>io/akkord/actors/membership/JoinCheck*</exclude>
-                <exclude>io/akkord/actors/membership/LatestWorkers*</exclude>
-                <exclude>io/akkord/actors/membership/Trusting*</exclude>
-                <exclude>%regex[io/akkord/actors/(?!protocol|serialization).*package-info.class]</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

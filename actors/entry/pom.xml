@@ -17,7 +17,6 @@
   <properties>
     <!-- These tests often wait for timeouts, and most other modules wait for this one. -->
     <forkCount>3</forkCount>
-    <jar.descriptor>false</jar.descriptor>
   </properties>
 
   <dependencies>
@@ -37,15 +36,27 @@
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
-      <artifactId>akkord-simulation</artifactId>
+      <artifactId>akkord-journal</artifactId>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
-      <artifactId>akkord-persistence</artifactId>
+      <artifactId>akkord-journal-leveldb</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-journal-postgres</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-journal-maintenance</artifactId>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-actors</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-settings</artifactId>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
@@ -62,6 +73,11 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-simulate</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>

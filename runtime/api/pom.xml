@@ -13,12 +13,6 @@
   <name>Akkord: API</name>
   <description>What a user's code imports: tasks, graphs, sessions, handles, errors.</description>
 
-  <properties>
-    <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
-    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
-    <jar.descriptor>false</jar.descriptor>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>com.google.jimfs</groupId>

@@ -13,12 +13,6 @@
   <name>Akkord: core</name>
   <description>The pure decisions: graph compilation, scheduling, placement, worker dataflow, liveness.</description>
 
-  <properties>
-    <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
-    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
-    <parameter.names>false</parameter.names>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.akkord</groupId>

@@ -14,9 +14,6 @@
   <description>The effects on one worker: operations, executor, result store, spill, codecs.</description>
 
   <properties>
-    <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
-    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
-    <parameter.names>false</parameter.names>
     <!-- The tests of missing classes need the verifier, which loads classes that no code has reached. -->
     <test.verification>-XX:+BytecodeVerificationRemote</test.verification>
   </properties>

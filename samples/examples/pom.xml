@@ -46,6 +46,10 @@
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
+      <artifactId>akkord-simulation</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
       <artifactId>akkord-array</artifactId>
     </dependency>
     <dependency>
@@ -75,12 +79,12 @@
       <artifactId>akkord-stream</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.hivemq</groupId>
-      <artifactId>hivemq-mqtt-client</artifactId>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-stream-kafka</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-stream-mqtt</artifactId>
     </dependency>
     <!-- For its broker of Kafka. -->
     <dependency>

@@ -19,26 +19,50 @@
       <groupId>io.akkord</groupId>
       <artifactId>akkord-cluster-config</artifactId>
     </dependency>
-    <!-- Named again, so that they are nearer to a program than what akkord-client leaves of them. -->
-    <dependency>
-      <groupId>io.akkord</groupId>
-      <artifactId>akkord-persistence</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.akkord</groupId>
-      <artifactId>akkord-actors</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.akkord</groupId>
-      <artifactId>akkord-node</artifactId>
-    </dependency>
+    <!-- What akkord-client excludes, for a program that depends on both. Scala and SLF4J precede the older ones of Akka. -->
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-cli</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-journal-leveldb</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-journal-maintenance</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.scala-lang</groupId>
+      <artifactId>scala-library</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-persistence-typed_${scala.binary.version}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-persistence-query_${scala.binary.version}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-cluster-typed_${scala.binary.version}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-cluster-sharding-typed_${scala.binary.version}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
     </dependency>
   </dependencies>
 

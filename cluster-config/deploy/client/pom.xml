@@ -12,81 +12,53 @@
 
   <artifactId>akkord-client</artifactId>
   <name>Akkord: client</name>
-  <description>For programs that only talk to a cluster: no journal, database, command line or simulator.</description>
-
-  <properties>
-    <jar.descriptor>false</jar.descriptor>
-  </properties>
+  <description>For programs that only talk to a cluster: no journal store, database driver or command line.</description>
 
   <dependencies>
+    <!-- The artifact akkord names each excluded artifact again, for a program that depends on both. -->
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-cluster-config</artifactId>
       <exclusions>
         <exclusion>
           <groupId>io.akkord</groupId>
-          <artifactId>akkord-persistence</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.akkord</groupId>
-          <artifactId>akkord-actors</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.akkord</groupId>
-          <artifactId>akkord-node</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.akkord</groupId>
           <artifactId>akkord-cli</artifactId>
         </exclusion>
         <exclusion>
           <groupId>io.akkord</groupId>
-          <artifactId>akkord-simulation</artifactId>
+          <artifactId>akkord-journal-leveldb</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.akkord</groupId>
+          <artifactId>akkord-journal-maintenance</artifactId>
         </exclusion>
         <exclusion>
           <groupId>info.picocli</groupId>
-          <artifactId>*</artifactId>
+          <artifactId>picocli</artifactId>
         </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.akkord</groupId>
-      <artifactId>akkord-database</artifactId>
-    </dependency>
-    <!-- Other artifacts to Maven than the whole modules: a program that has akkord too gets those as well. -->
-    <dependency>
-      <groupId>io.akkord</groupId>
-      <artifactId>akkord-persistence</artifactId>
-      <version>${project.version}</version>
-      <classifier>client</classifier>
-      <exclusions>
         <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
+          <groupId>com.typesafe.akka</groupId>
+          <artifactId>akka-persistence-typed_${scala.binary.version}</artifactId>
         </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.akkord</groupId>
-      <artifactId>akkord-actors</artifactId>
-      <version>${project.version}</version>
-      <classifier>client</classifier>
-      <exclusions>
         <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
+          <groupId>com.typesafe.akka</groupId>
+          <artifactId>akka-persistence-query_${scala.binary.version}</artifactId>
         </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.akkord</groupId>
-      <artifactId>akkord-node</artifactId>
-      <version>${project.version}</version>
-      <classifier>client</classifier>
-      <exclusions>
         <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
+          <groupId>com.typesafe.akka</groupId>
+          <artifactId>akka-cluster-typed_${scala.binary.version}</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.typesafe.akka</groupId>
+          <artifactId>akka-cluster-sharding-typed_${scala.binary.version}</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.zaxxer</groupId>
+          <artifactId>HikariCP</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.postgresql</groupId>
+          <artifactId>postgresql</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
@@ -101,12 +73,6 @@
     <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor-typed_${scala.binary.version}</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>org.scala-lang.modules</groupId>
-          <artifactId>scala-java8-compat_${scala.binary.version}</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- Akkord reads certificates and sets up TLS by the JDK. -->
     <dependency>
@@ -114,51 +80,12 @@
       <artifactId>akka-remote_${scala.binary.version}</artifactId>
       <exclusions>
         <exclusion>
-          <groupId>org.scala-lang.modules</groupId>
-          <artifactId>scala-java8-compat_${scala.binary.version}</artifactId>
-        </exclusion>
-        <exclusion>
           <groupId>com.typesafe.akka</groupId>
           <artifactId>akka-pki_${scala.binary.version}</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.typesafe</groupId>
-          <artifactId>ssl-config-core_${scala.binary.version}</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <!-- Akka uses a third of this library, so this jar holds that part, unchanged. UserProjectsTest checks that it is complete. -->
-          <execution>
-            <id>java8-compat</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.scala-lang.modules</groupId>
-                  <artifactId>scala-java8-compat_${scala.binary.version}</artifactId>
-                  <version>1.0.0</version>
-                  <overWrite>true</overWrite>
-                </artifactItem>
-              </artifactItems>
-              <includes>scala/concurrent/**,**/FutureConverters*,**/OptionConverters*,**/DurationConverters*,**/FunctionConverters/*,**/Priority?FunctionConverters*,**/AsJava*,**/FromJava*,**/RichPredicateAs*</includes>
-              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 
   <profiles>
     <profile>

@@ -14,12 +14,6 @@
   <name>Akkord: databases</name>
   <description>Connections, dialects and errors of relational databases, for the journal, tables and streams.</description>
 
-  <properties>
-    <!-- akkord-client has a size limit. -->
-    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
-    <parameter.names>false</parameter.names>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.akkord</groupId>

@@ -64,6 +64,7 @@
               <goal>java</goal>
             </goals>
             <configuration>
+              <skip>${maven.main.skip}</skip>
               <mainClass>io.akkord.spring.PropertyMetadata</mainClass>
               <classpathScope>compile</classpathScope>
               <arguments>

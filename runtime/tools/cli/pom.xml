@@ -12,16 +12,12 @@
 
   <artifactId>akkord-cli</artifactId>
   <name>Akkord: command line</name>
-  <description>The commands of akkord: nodes, graphs, journals, simulations.</description>
+  <description>The commands of akkord: nodes, graphs and journals.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-node</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.akkord</groupId>
-      <artifactId>akkord-simulation</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

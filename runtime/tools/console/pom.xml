@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
+      <artifactId>akkord-simulate</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
       <artifactId>akkord-testkit</artifactId>
       <scope>test</scope>
     </dependency>

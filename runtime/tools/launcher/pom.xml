@@ -25,6 +25,11 @@
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
+      <artifactId>akkord-simulate</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
       <artifactId>akkord-sql</artifactId>
       <scope>runtime</scope>
     </dependency>
@@ -94,6 +99,16 @@
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
+      <artifactId>akkord-stream-kafka</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-stream-mqtt</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
       <artifactId>akkord-learn</artifactId>
       <scope>runtime</scope>
     </dependency>
@@ -129,16 +144,6 @@
     <dependency>
       <groupId>com.fasterxml.woodstox</groupId>
       <artifactId>woodstox-core</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.hivemq</groupId>
-      <artifactId>hivemq-mqtt-client</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>

@@ -1,7 +1,7 @@
 package io.akkord.samples.command;
 
+import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
-import io.akkord.cluster.cli.output.Terminal;
 
 /** Adds {@code akkord bench}. */
 public final class BenchContribution implements CommandContribution {
@@ -12,7 +12,7 @@ public final class BenchContribution implements CommandContribution {
     }
 
     @Override
-    public Object command() {
-        return BenchCommand.group(Terminal.system());
+    public Object command(CommandContext context) {
+        return BenchCommand.group(context.terminal());
     }
 }

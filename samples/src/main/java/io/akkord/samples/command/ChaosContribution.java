@@ -1,7 +1,7 @@
 package io.akkord.samples.command;
 
+import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
-import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.chaos.ChaosCommand;
 
 /** Adds {@code akkord chaos}. */
@@ -13,7 +13,7 @@ public final class ChaosContribution implements CommandContribution {
     }
 
     @Override
-    public Object command() {
-        return new ChaosCommand(Terminal.system());
+    public Object command(CommandContext context) {
+        return new ChaosCommand(context.terminal());
     }
 }

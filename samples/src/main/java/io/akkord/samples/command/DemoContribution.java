@@ -1,7 +1,7 @@
 package io.akkord.samples.command;
 
+import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
-import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.images.DemoCommand;
 
 /** Adds {@code akkord demo}. */
@@ -13,7 +13,7 @@ public final class DemoContribution implements CommandContribution {
     }
 
     @Override
-    public Object command() {
-        return new DemoCommand(Terminal.system());
+    public Object command(CommandContext context) {
+        return new DemoCommand(context.terminal());
     }
 }

@@ -1,7 +1,7 @@
 package io.akkord.samples.command;
 
+import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
-import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.streams.StreamSoakCommand;
 
 /** Adds {@code akkord simulate streams}. */
@@ -18,7 +18,7 @@ public final class StreamSoakContribution implements CommandContribution {
     }
 
     @Override
-    public Object command() {
-        return new StreamSoakCommand(Terminal.system());
+    public Object command(CommandContext context) {
+        return new StreamSoakCommand(context.terminal());
     }
 }

@@ -1,7 +1,7 @@
 package io.akkord.samples.command;
 
+import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
-import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.workflow.RunWorkflowCommand;
 
 /** Adds {@code akkord run-workflow}. */
@@ -13,7 +13,7 @@ public final class WorkflowContribution implements CommandContribution {
     }
 
     @Override
-    public Object command() {
-        return new RunWorkflowCommand(Terminal.system());
+    public Object command(CommandContext context) {
+        return new RunWorkflowCommand(context.terminal());
     }
 }

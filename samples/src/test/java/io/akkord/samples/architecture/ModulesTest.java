@@ -16,10 +16,12 @@ import org.junit.jupiter.api.TestFactory;
 /** A module's pom says which other modules it can see. This test says which of them it may use. */
 class ModulesTest {
 
-    private static final String NODE = "api core execution persistence engine node";
-    private static final String TOOLS = NODE + " simulation cli";
-    private static final String COLLECTIONS = "storage array image bag table stream learn network";
-    private static final String SAMPLES = TOOLS + " " + COLLECTIONS + " entry http console testkit storage-testkit";
+    private static final String JOURNAL = "api core execution journal leveldb postgres maintenance";
+    private static final String NODE = JOURNAL + " engine settings node";
+    private static final String TOOLS = NODE + " cli";
+    private static final String COLLECTIONS = "storage array image bag table stream kafka mqtt learn network";
+    private static final String SAMPLES =
+            TOOLS + " " + COLLECTIONS + " simulation entry http console testkit storage-testkit";
 
     /** By the last name of each folder. A module may use only modules that stand above it, so there is no cycle. */
     private static final Map<String, List<String>> MAY_USE = table(
@@ -39,20 +41,27 @@ class ModulesTest {
             "delta: api storage table",
             "iceberg: api storage table",
             "stream: api storage formats database bag table",
+            "kafka: api storage formats stream",
+            "mqtt: api storage formats stream",
             "learn: api storage formats array image bag table",
             "network: api storage array image bag table learn",
-            "persistence: api core execution storage database",
-            "legacy: api core execution storage formats array bag image table stream learn persistence",
-            "engine: api core execution persistence",
+            "journal: api core execution",
+            "leveldb: api core execution journal",
+            "postgres: api core execution database journal",
+            "maintenance: api core execution storage journal leveldb postgres",
+            "legacy: storage formats array bag image table stream learn " + JOURNAL,
+            "engine: " + JOURNAL,
             "logging: api",
-            "node: api core execution persistence engine",
-            "cli: simulation " + NODE,
+            "settings: api core execution journal postgres engine",
+            "node: engine settings " + JOURNAL,
+            "cli: " + NODE,
+            "simulate: simulation " + TOOLS,
             "http: " + NODE,
             "entry: " + NODE,
             "spring: entry " + NODE,
             "opentelemetry: api core execution",
             "testkit: " + TOOLS,
-            "console: http " + TOOLS,
+            "console: http simulation simulate " + TOOLS,
             "sql: storage table " + TOOLS,
             "jdbc: table " + NODE,
             "predict: storage array image bag table learn sql console " + TOOLS,

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /** The packages of every module, by their sources, and which uses which, by the compiled classes. */
 final class Packages {
 
-    private final Map<String, Set<String>> files = new TreeMap<>();
+    private final Set<String> names = new TreeSet<>();
 
     /** For each package the others that it uses, with one use as an example. */
     private final Map<String, Map<String, String>> uses = new TreeMap<>();
@@ -23,8 +23,7 @@ final class Packages {
     Packages(Predicate<String> isFixed) {
         for (String source : Project.SOURCE_FILES.keySet()) {
             String folder = source.substring(0, source.lastIndexOf('/'));
-            files.computeIfAbsent(folder.replace('/', '.'), any -> new TreeSet<>())
-                    .add(source);
+            names.add(folder.replace('/', '.'));
         }
         Project.CLASSES.stream()
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
@@ -39,7 +38,7 @@ final class Packages {
     private void addUse(Dependency use) {
         String user = use.getOriginClass().getPackageName();
         String used = usedPackage(use);
-        if (files.containsKey(used) && !used.equals(user)) {
+        if (names.contains(used) && !used.equals(user)) {
             uses.computeIfAbsent(user, any -> new TreeMap<>())
                     .putIfAbsent(
                             used,
@@ -48,17 +47,10 @@ final class Packages {
         }
     }
 
-    /** Packages of more files than that. */
-    Set<String> largerThan(int most) {
-        Set<String> large = new TreeSet<>(files.keySet());
-        large.removeIf(each -> files.get(each).size() <= most);
-        return large;
-    }
-
     /** Packages that need themselves by way of others, each with the uses on a shortest way back to it. */
     Map<String, List<String>> inCircles() {
         Map<String, List<String>> circles = new TreeMap<>();
-        for (String each : files.keySet()) {
+        for (String each : names) {
             List<String> circle = wayBack(each);
             if (!circle.isEmpty()) {
                 circles.put(each, circle);

@@ -2,9 +2,10 @@ package io.akkord.samples.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.cluster.cli.command.CommandContribution;
+import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandGroup;
-import java.util.ServiceLoader;
+import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.node.ClusterClient;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -13,8 +14,8 @@ class ContributionsTest {
     @Test
     void theCommandLineFindsTheSamples() {
         CommandGroup group = CommandGroup.of(CommandLine.Model.CommandSpec.create());
-        ServiceLoader.load(CommandContribution.class).forEach(each -> group.add(each.name(), each::command));
-        CommandLine line = group.all();
+        CommandLine line = group.addContributions(new CommandContext(Terminal.system(), ClusterClient::connect), "")
+                .all();
 
         assertThat(line.getSubcommands()).containsKeys("demo", "run", "bench", "run-workflow", "chaos");
         assertThat(line.getSubcommands().get("run").getSubcommands())

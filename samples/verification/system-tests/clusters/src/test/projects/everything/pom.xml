@@ -28,6 +28,16 @@
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
+      <artifactId>akkord-stream-kafka</artifactId>
+      <version>0.5.0</version>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-stream-mqtt</artifactId>
+      <version>0.5.0</version>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
       <artifactId>akkord-learn-network</artifactId>
       <version>0.5.0</version>
     </dependency>

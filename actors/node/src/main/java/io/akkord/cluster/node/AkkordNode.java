@@ -7,7 +7,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.api.Session;
 import io.akkord.cluster.check.IgnoredSettings;
-import io.akkord.cluster.classpath.Preloader;
+import io.akkord.cluster.jvm.Preloader;
 import io.akkord.cluster.monitor.HttpPort;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.ConfigLayers;

@@ -58,7 +58,7 @@ public final class Streams {
      *
      * <p>The stream uses processing time: the wall clock closes its windows, and it cannot be rewound.
      *
-     * @param source the input, such as a {@link io.akkord.stream.kafka.Topic} or a {@link io.akkord.stream.file.Folder}
+     * @param source the input, such as a Kafka {@code Topic} or a {@link io.akkord.stream.file.Folder}
      */
     public RecordStream<String> text(Source source) {
         return of(new Head.Read(source, new Decoders.Text(), Optional.empty()));
@@ -79,7 +79,7 @@ public final class Streams {
      *     .json(Folder.of("clicks"), Click.class, click -> Instant.ofEpochMilli(click.millis()));
      * }</pre>
      *
-     * @param source the input, such as a {@link io.akkord.stream.kafka.Topic} or a {@link io.akkord.stream.file.Folder}
+     * @param source the input, such as a Kafka {@code Topic} or a {@link io.akkord.stream.file.Folder}
      * @param type the class to decode into, typically a Java record
      * @param time extracts the event time from a decoded record, and must not return null
      * @see StreamOptions#withMaxOutOfOrderness
@@ -93,7 +93,7 @@ public final class Streams {
      *
      * <p>The stream uses processing time: the wall clock closes its windows, and it cannot be rewound.
      *
-     * @param source the input, such as a {@link io.akkord.stream.kafka.Topic} or a {@link io.akkord.stream.file.Folder}
+     * @param source the input, such as a Kafka {@code Topic} or a {@link io.akkord.stream.file.Folder}
      * @param type the class to decode into, typically a Java record
      */
     public <T> RecordStream<T> json(Source source, Class<T> type) {
@@ -113,7 +113,7 @@ public final class Streams {
      *     Change::time);
      * }</pre>
      *
-     * @param source the input, such as a {@link io.akkord.stream.kafka.Topic} or a {@link io.akkord.stream.file.Folder}
+     * @param source the input, such as a Kafka {@code Topic} or a {@link io.akkord.stream.file.Folder}
      * @param decoder converts a source record to a non-null record; the value of a Kafka tombstone is null
      * @param time extracts the event time from a decoded record, and must not return null
      */
@@ -128,7 +128,7 @@ public final class Streams {
      *
      * <p>The stream uses processing time: the wall clock closes its windows, and it cannot be rewound.
      *
-     * @param source the input, such as a {@link io.akkord.stream.kafka.Topic} or a {@link io.akkord.stream.file.Folder}
+     * @param source the input, such as a Kafka {@code Topic} or a {@link io.akkord.stream.file.Folder}
      * @param decoder converts a source record to a non-null record; the value of a Kafka tombstone is null
      */
     public <T> RecordStream<T> records(Source source, Operation1<SourceRecord, T> decoder) {
@@ -143,10 +143,9 @@ public final class Streams {
      * <p>The decoder must return a type that Akkord can serialize, so convert generated Avro or Protobuf classes to
      * your own Java records inside the decoder.
      *
-     * @param source the input, such as a {@link io.akkord.stream.kafka.Topic} or a {@link io.akkord.stream.file.Folder}
+     * @param source the input, such as a Kafka {@code Topic} or a {@link io.akkord.stream.file.Folder}
      * @param decoder converts the bytes of a value to a non-null record; receives null for a tombstone
      * @param time extracts the event time from a decoded record, and must not return null
-     * @see io.akkord.stream.kafka.SchemaRegistry
      */
     public <T> RecordStream<T> read(Source source, Operation1<byte[], T> decoder, Operation1<? super T, Instant> time) {
         return of(new Head.Read(source, new Decoders.Own(Untyped.of(decoder)), Optional.of(Untyped.of(time))));

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.akkord.api.AkkordException;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.command.ClusterOptions;
+import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
 import io.akkord.cluster.cli.command.DurationConverter;
 import io.akkord.cluster.cli.output.ExitCode;
@@ -100,7 +101,7 @@ public abstract class ScaleCommand implements CommandContribution, Callable<Inte
     }
 
     @Override
-    public final Object command() {
+    public final Object command(CommandContext context) {
         return this;
     }
 

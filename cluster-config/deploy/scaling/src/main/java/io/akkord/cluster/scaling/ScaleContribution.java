@@ -1,5 +1,6 @@
 package io.akkord.cluster.scaling;
 
+import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
 import io.akkord.cluster.cli.command.CommandGroup;
 import picocli.CommandLine.Command;
@@ -27,8 +28,8 @@ public final class ScaleContribution implements CommandContribution, Runnable {
     }
 
     @Override
-    public Object command() {
-        return CommandGroup.of(this).addContributions(ScaleCommand.GROUP);
+    public Object command(CommandContext context) {
+        return CommandGroup.of(this).addContributions(context, ScaleCommand.GROUP);
     }
 
     @Override

@@ -34,7 +34,6 @@ import io.akkord.cluster.cli.node.TokenCommand;
 import io.akkord.cluster.cli.output.ErrorReport;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
-import io.akkord.cluster.cli.simulate.SimulateCommand;
 import io.akkord.cluster.jvm.Interruption;
 import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.settings.SettingsFiles;
@@ -90,7 +89,6 @@ public final class Main {
                 .add("explain", () -> new ExplainCommand(context))
                 .add("failures", () -> new FailuresCommand(context))
                 .add("journal", () -> JournalCommand.group(context))
-                .add("simulate", () -> SimulateCommand.group(context))
                 .add("diff", () -> new DiffCommand(context))
                 .add("rerun", () -> new RerunCommand(context))
                 .add("replay-check", () -> new ReplayCheckCommand(context))
@@ -98,7 +96,7 @@ public final class Main {
                 .add("certs", () -> new CertsCommand(context))
                 .add("token", () -> new TokenCommand(context))
                 .add("settings", () -> new SettingsCommand(context))
-                .addContributions("", words);
+                .addContributions(context, "", words);
         ErrorReport errors = new ErrorReport(context.terminal(), root::isVerbose);
         return commands.line(words)
                 .setOut(context.terminal().dataWriter())

@@ -2,8 +2,6 @@ package io.akkord.cluster.console;
 
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
-import io.akkord.cluster.cli.output.Terminal;
-import io.akkord.cluster.node.ClusterClient;
 import java.util.function.Function;
 
 /** Adds the commands of this module. */
@@ -47,7 +45,7 @@ public abstract class Contributions implements CommandContribution {
     }
 
     @Override
-    public Object command() {
-        return command.apply(new CommandContext(Terminal.system(), ClusterClient::connect));
+    public Object command(CommandContext context) {
+        return command.apply(context);
     }
 }

@@ -1,7 +1,7 @@
 package io.akkord.cluster.launcher;
 
+import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
-import io.akkord.cluster.cli.output.Terminal;
 
 /** Adds {@code akkord classpath}. */
 public final class ClassPathContribution implements CommandContribution {
@@ -12,7 +12,7 @@ public final class ClassPathContribution implements CommandContribution {
     }
 
     @Override
-    public Object command() {
-        return new ClassPathCommand(Terminal.system());
+    public Object command(CommandContext context) {
+        return new ClassPathCommand(context.terminal());
     }
 }

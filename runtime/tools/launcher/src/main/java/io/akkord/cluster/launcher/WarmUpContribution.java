@@ -1,5 +1,6 @@
 package io.akkord.cluster.launcher;
 
+import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
 
 /** Adds {@code akkord warm-up}. */
@@ -11,7 +12,7 @@ public final class WarmUpContribution implements CommandContribution {
     }
 
     @Override
-    public Object command() {
+    public Object command(CommandContext context) {
         return new WarmUpCommand();
     }
 }

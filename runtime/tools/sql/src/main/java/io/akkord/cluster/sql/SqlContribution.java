@@ -2,8 +2,6 @@ package io.akkord.cluster.sql;
 
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
-import io.akkord.cluster.cli.output.Terminal;
-import io.akkord.cluster.node.ClusterClient;
 import java.util.List;
 
 /** Adds {@code akkord sql}. */
@@ -23,7 +21,7 @@ public final class SqlContribution implements CommandContribution {
     }
 
     @Override
-    public Object command() {
-        return new SqlCommand(new CommandContext(Terminal.system(), ClusterClient::connect));
+    public Object command(CommandContext context) {
+        return new SqlCommand(context);
     }
 }

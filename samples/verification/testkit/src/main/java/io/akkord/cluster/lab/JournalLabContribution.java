@@ -1,7 +1,7 @@
 package io.akkord.cluster.lab;
 
+import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
-import io.akkord.cluster.cli.output.Terminal;
 
 /** Adds {@code akkord journal lab}. */
 public final class JournalLabContribution implements CommandContribution {
@@ -17,7 +17,7 @@ public final class JournalLabContribution implements CommandContribution {
     }
 
     @Override
-    public Object command() {
-        return new JournalLabCommand(Terminal.system());
+    public Object command(CommandContext context) {
+        return new JournalLabCommand(context.terminal());
     }
 }

@@ -1,7 +1,6 @@
 package io.akkord.cluster.cli.command;
 
 import io.akkord.cluster.cli.output.ExitCode;
-import io.akkord.cluster.cli.output.Terminal;
 import java.util.List;
 
 /**
@@ -9,7 +8,7 @@ import java.util.List;
  * {@code META-INF/services/io.akkord.cluster.cli.command.CommandContribution}.
  *
  * <p>The command is an object with picocli's {@code @Command} annotation that implements {@code Callable<Integer>}, its
- * result being one of {@link ExitCode}. It writes to {@link Terminal#system()}, and may throw: errors of Akkord become
+ * result being one of {@link ExitCode}. It writes to the terminal of its context, and may throw: errors of Akkord become
  * messages and exit codes like those of our own commands.
  */
 public interface CommandContribution {
@@ -26,5 +25,5 @@ public interface CommandContribution {
     default void preload(List<String> words) {}
 
     /** A new command object, or a {@link CommandGroup}. */
-    Object command();
+    Object command(CommandContext context);
 }

@@ -37,15 +37,15 @@ public final class CommandGroup {
     }
 
     /** Adds the members that other modules have for this place: see {@link CommandContribution#group}. */
-    public CommandGroup addContributions(String group) {
-        return addContributions(group, List.of());
+    public CommandGroup addContributions(CommandContext context, String group) {
+        return addContributions(context, group, List.of());
     }
 
-    /** As {@link #addContributions(String)}, and lets the member that the first word names preload. The search ends there, as it would open every jar. */
-    public CommandGroup addContributions(String group, List<String> words) {
+    /** As {@link #addContributions(CommandContext, String)}, and lets the member that the first word names preload. The search ends there, as it would open every jar. */
+    public CommandGroup addContributions(CommandContext context, String group, List<String> words) {
         for (CommandContribution contribution : ServiceLoader.load(CommandContribution.class)) {
             if (contribution.group().equals(group)) {
-                add(contribution.name(), contribution::command);
+                add(contribution.name(), () -> contribution.command(context));
                 if (words.indexOf(contribution.name()) == 0) {
                     contribution.preload(words);
                     break;

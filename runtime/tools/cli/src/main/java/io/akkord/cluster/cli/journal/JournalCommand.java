@@ -30,7 +30,7 @@ public final class JournalCommand implements Runnable {
                 .add("show", () -> new JournalShowCommand(context))
                 .add("replay", () -> new JournalReplayCommand(context))
                 .add("verify", () -> new JournalVerifyCommand(context))
-                .addContributions("journal")
+                .addContributions(context, "journal")
                 .add("backup", () -> new JournalBackupCommand(context))
                 .add("restore", () -> new JournalRestoreCommand(context))
                 .add("export", () -> new JournalExportCommand(context))

@@ -51,11 +51,10 @@ final class ThisBuild implements WorkspaceReader {
             Path folder = Files.createDirectories(
                     repository.resolve("io/akkord").resolve(module.getKey()).resolve(VERSION));
             Files.copy(module.getValue(), folder.resolve(name + ".pom"));
-            for (String jar : List.of(name + ".jar", name + "-client.jar")) {
-                Path built = module.getValue().resolveSibling("target").resolve(jar);
-                if (Files.exists(built)) {
-                    Files.copy(built, folder.resolve(jar));
-                }
+            String jar = name + ".jar";
+            Path built = module.getValue().resolveSibling("target").resolve(jar);
+            if (Files.exists(built)) {
+                Files.copy(built, folder.resolve(jar));
             }
         }
     }

@@ -22,8 +22,6 @@ import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import javax.tools.ToolProvider;
 
 /**
@@ -35,8 +33,7 @@ final class UserProject {
     /** What a program printed. */
     record Run(String out, String err) {}
 
-    private static final Pattern TRIMMED_CLASS =
-            Pattern.compile("io/akkord/[a-z/]*[A-Z][\\w$]*+(?!\\.class)|scala/(?:compat|concurrent)/java8/[\\w/$]+");
+    private static final Pattern AKKORD_CLASS = Pattern.compile("io/akkord/[a-z/]*[A-Z][\\w$]*+(?!\\.class)");
 
     /** Several tests use the same project, and resolving it takes seconds. */
     private static final Map<Path, String> CLASS_PATHS = new ConcurrentHashMap<>();
@@ -98,22 +95,6 @@ final class UserProject {
                 .toList();
     }
 
-    /** Bytes of all libraries, with the modules of this build packed as jars. */
-    long bytes() throws IOException {
-        long sum = 0;
-        for (String entry : classPath.split(":")) {
-            Path jar = Path.of(entry);
-            if (Files.isDirectory(jar)) {
-                jar = directory.resolve("module.jar");
-                java.util.spi.ToolProvider.findFirst("jar")
-                        .orElseThrow()
-                        .run(System.out, System.err, "cf", jar.toString(), "-C", entry, ".");
-            }
-            sum += Files.size(jar);
-        }
-        return sum;
-    }
-
     /** Loads the libraries of the project, and nothing of this test's class path. */
     URLClassLoader loader() throws IOException {
         List<URL> entries = new ArrayList<>();
@@ -123,23 +104,7 @@ final class UserProject {
         return new URLClassLoader(entries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
 
-    /** The classes in the project's jars of Akka. */
-    List<String> classesOfAkka() throws IOException {
-        List<String> names = new ArrayList<>();
-        for (String entry : classPath.split(":")) {
-            if (Path.of(entry).getFileName().toString().startsWith("akka-")) {
-                try (ZipFile jar = new ZipFile(entry)) {
-                    jar.stream()
-                            .map(ZipEntry::getName)
-                            .filter(name -> name.endsWith(".class"))
-                            .forEach(name -> names.add(name.replace(".class", "")));
-                }
-            }
-        }
-        return names;
-    }
-
-    /** The classes of Akkord and of scala-java8-compat that these name, also by way of others, and that the project does not have. */
+    /** The classes of Akkord that these name, also by way of others, and that the project does not have. */
     List<String> missingBehind(List<String> roots) throws IOException {
         Map<String, String> namedBy = new HashMap<>();
         Deque<String> open = new ArrayDeque<>(roots);
@@ -152,7 +117,7 @@ final class UserProject {
                         missing.add(name + ", named by " + namedBy.get(name));
                         continue;
                     }
-                    TRIMMED_CLASS
+                    AKKORD_CLASS
                             .matcher(new String(file.readAllBytes(), StandardCharsets.ISO_8859_1))
                             .results()
                             .map(MatchResult::group)

@@ -78,6 +78,14 @@ final class UserProjectsTest {
         assertThat(loaded).filteredOn(HEAVY_PACKAGES.asPredicate()).isEmpty();
     }
 
+    @Test
+    void theArtifactAkkordBringsNoSimulator() throws Exception {
+        try (URLClassLoader classes = UserProject.resolve("plain", directory).loader()) {
+            assertThat(classes.getResource("io/akkord/cluster/cli/Main.class")).isNotNull();
+            assertThat(classes.getResource("io/akkord/simulation/Soak.class")).isNull();
+        }
+    }
+
     /** In every build, {@code SentCodeClusterTest} starts a program from its source. */
     @Test
     @Tag("release")
@@ -90,7 +98,9 @@ final class UserProjectsTest {
     @Test
     void aSmallClientRunsCodeThatNoWorkerHas() throws Exception {
         UserProject project = UserProject.resolve("client", directory);
-        assertThat(project.bytes()).isLessThanOrEqualTo(40_000_000);
+        assertThat(project.libraries())
+                .noneMatch(library ->
+                        library.matches("(akka-cluster|akka-persistence|leveldb|postgresql|Hikari|picocli).*"));
 
         Run run = project.run(node.address().toString());
 
@@ -214,9 +224,8 @@ final class UserProjectsTest {
                 .toList();
 
         UserProject client = UserProject.resolve("client", directory);
-        assertThat(client.missingBehind(client.classesOfAkka())).isEmpty();
         assertThat(client.missingBehind(roots))
-                .as("left out of a jar for clients: move the class, or exclude less in its module's pom")
+                .as("in a module that akkord-client excludes: move the class")
                 .isEmpty();
     }
 

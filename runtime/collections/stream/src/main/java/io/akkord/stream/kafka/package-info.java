@@ -1,8 +1,0 @@
-/**
- * Provides stream sources and sinks for Kafka topics, and access to schema registries. Topics require the
- * {@code kafka-clients} dependency. The public types are thread-safe.
- */
-@NullMarked
-package io.akkord.stream.kafka;
-
-import org.jspecify.annotations.NullMarked;

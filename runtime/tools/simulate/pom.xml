@@ -1,0 +1,27 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.akkord</groupId>
+    <artifactId>akkord-parent</artifactId>
+    <version>0.5.0</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>akkord-simulate</artifactId>
+  <name>Akkord: simulate command</name>
+  <description>Adds akkord simulate to the command line.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-simulation</artifactId>
+    </dependency>
+  </dependencies>
+</project>
