@@ -4,6 +4,10 @@ import static io.akkord.LedgerSteps.signal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import java.util.List;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.Operation1;
 import io.akkord.api.Entity;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Results;
@@ -49,6 +53,31 @@ class EntitiesTest extends OnOneSlot {
                     .isEqualTo(105);
             session.delete(account.id());
             assertThat(account.call(Account::balance)).isZero();
+        });
+    }
+
+    private static Operation1<Account, Long> booking(long amount) {
+        return account -> account.book(amount);
+    }
+
+    @Test
+    void aKnownKeyIsRefusedForAnotherCall() {
+        everywhere(session -> {
+            Entity<Account> account = session.entity("bob", Account::new);
+            account.callOnce("argument", Account::book, 100L);
+            account.callOnce("captured", booking(10));
+            account.callOnce("constant", each -> each.book(1));
+            List<ThrowingCallable> others = List.of(
+                    () -> account.callOnce("argument", Account::book, 200L),
+                    () -> account.callOnce("argument", Account::balance),
+                    () -> account.callOnce("captured", booking(20)),
+                    () -> account.callOnce("constant", each -> each.book(2)));
+            assertThat(others).allSatisfy(other -> assertThatThrownBy(other)
+                            .isInstanceOf(GraphRejectedException.class)
+                            .hasMessageContaining("give each call its own key"));
+            assertThat(account.callOnce("captured", booking(10))).isEqualTo(110);
+            assertThat(account.<Object>callOnce("nothing", each -> null)).isNull();
+            assertThat(account.call(Account::balance)).isEqualTo(111);
         });
     }
 

@@ -305,7 +305,8 @@ class FurtherRunsTest extends OnVirtualCluster {
         restart(false);
 
         assertThat(statusOf(akkord.attach(log.id())).tasks()).isLessThan(50);
-        assertThat(log.callOnce("first", Log::append, 1)).isEqualTo(300_000);
+        assertThat(log.callOnce("first", Log::append, 300_000)).isEqualTo(300_000);
+        assertThatThrownBy(() -> log.callOnce("first", Log::append, 1)).isInstanceOf(GraphRejectedException.class);
         assertThat(log.callOnce("large", Log::read)).hasSize(300_000);
         assertThat(workflow(() -> Session.current().entity("log", Log::new).callOnce("large", Log::read))
                         .await())

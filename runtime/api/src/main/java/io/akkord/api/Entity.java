@@ -1,5 +1,10 @@
 package io.akkord.api;
 
+import java.util.stream.Stream;
+import java.util.ArrayList;
+import io.akkord.api.internal.RuntimeSession;
+import io.akkord.api.internal.Recorded;
+import io.akkord.api.internal.CallDigest;
 import io.akkord.api.internal.GeneratedKeys;
 import java.util.List;
 
@@ -59,7 +64,7 @@ public final class Entity<S> {
      * @throws TaskFailedException if the method throws, in which case the state is unchanged
      */
     public <R> R call(Operation1<S, R> method) {
-        return callOnce(GeneratedKeys.next(session), method);
+        return answerIn(send(GeneratedKeys.next(session), method, List.of()));
     }
 
     /**
@@ -74,62 +79,77 @@ public final class Entity<S> {
      * @throws IllegalArgumentException if the argument is null
      */
     public <A, R> R call(Operation2<S, A, R> method, A argument) {
-        return callOnce(GeneratedKeys.next(session), method, argument);
+        return answerIn(send(GeneratedKeys.next(session), method, only(argument)));
     }
 
     /**
      * Calls a method of the entity unless a call with the same key was already made, and blocks until the result is
      * available. A repeated call returns the result of the first call.
      *
-     * <p>Only the key identifies a call, so a call with a known key does not run even if its method or argument
-     * differs.
+     * <p>A call with a known key never runs. If the first call has failed, its failure is thrown again.
      *
      * @param idempotencyKey the identifier of the call, with at most 200 characters and no NUL character
      * @param method a function that receives the entity's object on a worker and may modify it
      * @throws TaskFailedException if the method throws, in which case the state is unchanged
+     * @throws GraphRejectedException if the key belongs to a successful call with another method or other arguments
      * @throws IllegalArgumentException if the key is invalid
      */
     public <R> R callOnce(String idempotencyKey, Operation1<S, R> method) {
-        return send(
-                idempotencyKey,
-                List.of(
-                        idempotencyKey,
-                        Portable.of(constructor).impure(),
-                        Portable.of(method).impure()));
+        return sendOnce(idempotencyKey, method, List.of());
     }
 
     /**
      * Calls a method of the entity unless a call with the same key was already made, and blocks until the result is
      * available. A repeated call returns the result of the first call.
      *
-     * <p>Only the key identifies a call, so a call with a known key does not run even if its method or argument
-     * differs.
+     * <p>A call with a known key never runs. If the first call has failed, its failure is thrown again.
      *
      * @param idempotencyKey the identifier of the call, with at most 200 characters and no NUL character
      * @param method a function that receives the entity's object on a worker and may modify it
      * @param argument the non-null second argument of the method
      * @throws TaskFailedException if the method throws, in which case the state is unchanged
+     * @throws GraphRejectedException if the key belongs to a successful call with another method or other arguments
      * @throws IllegalArgumentException if the key is invalid or the argument is null
      */
     public <A, R> R callOnce(String idempotencyKey, Operation2<S, A, R> method, A argument) {
-        return send(
-                idempotencyKey,
-                List.of(
-                        idempotencyKey,
-                        Portable.of(constructor).impure(),
-                        Portable.of(method).impure(),
-                        Task.literal(argument).literalValue().orElseThrow()));
+        return sendOnce(idempotencyKey, method, only(argument));
     }
 
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the method says what it returns
-    private <R> R send(String key, List<Object> request) {
+    private static List<Object> only(Object argument) {
+        return List.of(Task.literal(argument).literalValue().orElseThrow());
+    }
+
+    @SuppressWarnings("TypeParameterUnusedInFormals") // the method says what it returns
+    private <R> R sendOnce(String key, Operation method, List<Object> arguments) {
         if (key.length() > 200 || key.indexOf('\0') >= 0) {
             throw new IllegalArgumentException("the idempotency key has " + key.length()
                     + " characters; it must have at most 200, and no NUL character");
         }
+        // The digest is recorded, because a deploy may change the method or the argument's class before a replay.
+        CallDigest digest = new CallDigest(Recorded.value(
+                "a call of " + id, () -> RuntimeSession.of(session).digest(method, arguments)));
+        Object result = send(
+                key, method, Stream.concat(arguments.stream(), Stream.of(digest)).toList());
+        if (!CallDigest.ofResult(result).orElse(digest).equals(digest)) {
+            throw new GraphRejectedException("the idempotency key \"" + key + "\" of " + id
+                    + " belongs to a call with another method or other arguments, so this call was not run;"
+                    + " give each call its own key");
+        }
+        return answerIn(result);
+    }
+
+    private Object send(String key, Operation method, List<Object> rest) {
+        List<Object> request = new ArrayList<>(List.of(
+                key, Portable.of(constructor).impure(), Portable.of(method).impure()));
+        request.addAll(rest);
         GraphHandle<Object> graph = session.submit(id.value(), EntityGraph.start());
-        session.signal(id, EntityGraph.CALL, request, key);
-        return (R) Results.await(graph.result(EntityGraph.answerTo(key)));
+        session.signal(id, EntityGraph.CALL, List.copyOf(request), key);
+        return Results.await(graph.result(EntityGraph.answerTo(key)));
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals", "NullAway"}) // the method says what it returns
+    private static <R> R answerIn(Object result) {
+        return (R) CallDigest.answerIn(result);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.akkord.api;
 
+import java.util.Optional;
+import io.akkord.api.internal.CallDigest;
 import java.util.Arrays;
 import java.util.List;
 
@@ -8,9 +10,9 @@ import java.util.List;
  * next call. This class is intended for runtime implementations, and stored graphs refer to its methods by name.
  *
  * <p>The graph contains no user code, so every program submits an identical graph. A request is a list of the
- * idempotency key, the constructor, the method and the argument. A state is a list that contains the object, or an
- * empty list if there is no object. The supervisor relies on the form of these tasks when it continues an entity as a
- * new run.
+ * idempotency key, the constructor, the method, any argument and any {@link CallDigest}. A state is a list that contains
+ * the object, or an empty list if there is no object. The supervisor relies on the form of these tasks when it continues
+ * an entity as a new run.
  */
 public final class EntityGraph {
 
@@ -71,12 +73,14 @@ public final class EntityGraph {
         Object object = state.isEmpty()
                 ? ((Portable<Operation0<?>>) request.get(1)).get().apply()
                 : codec.copy(state.get(0));
-        Object answer = request.size() == 3
+        Optional<CallDigest> digest = CallDigest.ofRequest(request);
+        Object answer = request.size() == (digest.isPresent() ? 4 : 3)
                 ? ((Portable<Operation1<Object, ?>>) request.get(2)).get().apply(object)
                 : ((Portable<Operation2<Object, Object, ?>>) request.get(2))
                         .get()
                         .apply(object, codec.copy(request.get(3)));
-        return Parts.of(Arrays.asList(List.of(codec.copy(object)), codec.copy(answer)));
+        Object result = codec.copy(digest.isPresent() ? digest.get().attachTo(answer) : answer);
+        return Parts.of(Arrays.asList(List.of(codec.copy(object)), result));
     }
 
     /** Returns the state. The call's result is a parameter only so that it is recorded before the next call starts. */

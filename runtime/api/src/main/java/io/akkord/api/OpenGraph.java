@@ -63,6 +63,8 @@ public interface OpenGraph extends AutoCloseable {
      * @param name a name that is unique in the graph; the task keys {@code name@0}, {@code name@1} and so on are
      *     reserved for the object
      * @param constructor a function that creates the initial state
+     * @throws GraphRejectedException if the object has been called before, unless you {@linkplain #replayingCalls replay}
+     *     those calls
      * @see Session#entity
      */
     default <S> Stateful<S> stateful(String name, Operation0<S> constructor) {
@@ -80,6 +82,13 @@ public interface OpenGraph extends AutoCloseable {
     default <S> Stateful<S> statefulOf(String name, S first) {
         return new Stateful<>(this, name, Task.literal(first));
     }
+
+    /**
+     * Declares that this program repeats the calls of its stateful objects from the first one, as a batch job does after a
+     * restart, and returns this graph. Recorded calls return their recorded results, and further calls run. A call that
+     * differs from the recorded one at its position is refused.
+     */
+    OpenGraph replayingCalls();
 
     /**
      * Declares that no more tasks will be submitted. The returned stage completes when every task has finished.

@@ -309,9 +309,7 @@ public interface Session extends AutoCloseable {
      *
      * @param filter the name prefix and states to list; a narrow prefix saves requests for the status of other graphs
      */
-    default CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement graphs(filter)");
-    }
+    CompletionStage<List<GraphStatus>> graphs(GraphFilter filter);
 
     /**
      * Deletes a graph and its results, which frees its name for reuse. A running graph is stopped first. Other graphs
@@ -323,9 +321,7 @@ public interface Session extends AutoCloseable {
      *
      * @param graph the id of the graph; use {@link GraphId#of} to convert a name
      */
-    default void delete(GraphId graph) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement delete");
-    }
+    void delete(GraphId graph);
 
     /**
      * Sends a value to a graph and blocks until the signal is recorded in the journal. Each call sends one signal,
@@ -342,9 +338,7 @@ public interface Session extends AutoCloseable {
      * @throws GraphRejectedException if the graph has finished or expects a different type, in which case the signal is
      *     not delivered
      */
-    default void signal(GraphId graph, String name, Object value) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement signal");
-    }
+    void signal(GraphId graph, String name, Object value);
 
     /**
      * Sends a signal unless the graph has already received a signal with the same name and key. A duplicate returns
@@ -358,9 +352,7 @@ public interface Session extends AutoCloseable {
      * @throws GraphNotFoundException if the graph does not exist
      * @see #signal(GraphId, String, Object)
      */
-    default void signal(GraphId graph, String name, Object value, String idempotencyKey) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement signal with a key");
-    }
+    void signal(GraphId graph, String name, Object value, String idempotencyKey);
 
     /**
      * Sends a deduplicated signal to a named graph, as described for {@link #signal(GraphId, String, Object, String)}.
@@ -419,9 +411,7 @@ public interface Session extends AutoCloseable {
      * @throws GraphRejectedException if the last run has failed, in which case you must retry or delete it, or if the running
      *     workflow expects a different type
      */
-    default void signalWithStart(String graph, Task<?> workflow, String name, Object value, String idempotencyKey) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement signalWithStart");
-    }
+    void signalWithStart(String graph, Task<?> workflow, String name, Object value, String idempotencyKey);
 
     /**
      * Runs a task at every time of a schedule, each time in a {@linkplain Schedule#runOf separate graph}. The
@@ -461,9 +451,7 @@ public interface Session extends AutoCloseable {
      * @throws IllegalArgumentException if the name is empty, too long or starts with {@code ~}
      * @see #schedule(String, Schedule, Task)
      */
-    default GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement schedule");
-    }
+    GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run);
 
     /**
      * Stores a value durably and returns a task through which any graph can read the value. Use this method for a large
@@ -478,9 +466,7 @@ public interface Session extends AutoCloseable {
      *
      * @see #publish
      */
-    default <T> Task<T> scatter(T value) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement scatter");
-    }
+    <T> Task<T> scatter(T value);
 
     /**
      * Deletes a scattered value, including for other programs that have scattered an equal value.
@@ -710,9 +696,7 @@ public interface Session extends AutoCloseable {
      * Returns the locks, variables, queues and events that are shared across this session's cluster. A {@link Workflow} method
      * that uses them outside a {@link Step} is refused, because each replay would use them again.
      */
-    default Coordination coordination() {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement coordination()");
-    }
+    Coordination coordination();
 
     /**
      * Returns a view of this session whose new graphs run in a pool. This includes the graphs of collections, streams and

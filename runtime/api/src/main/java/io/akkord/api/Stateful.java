@@ -10,6 +10,9 @@ import java.util.stream.Stream;
  * Represents a mutable object on the workers of an {@link OpenGraph}, similar to an actor in Dask or Ray. Its methods
  * run one at a time in call order. The object must be serializable in the same way as a task result.
  *
+ * <p>Prefer an {@link Entity}, which any program can call, also after a restart. Use this class only if calls must not
+ * block, or must exchange results with the tasks of an open graph.
+ *
  * <pre>{@code
  * static class Counter {
  *   int count;
@@ -25,7 +28,12 @@ import java.util.stream.Stream;
  *
  * <p>A call's future completes only after the new state is durable, so each call changes the state exactly once. A call
  * that is interrupted by a crash restarts from the previous state. A call that throws fails its future and leaves the
- * object unchanged and usable. Calls cannot be cancelled. This class is thread-safe.
+ * object unchanged and usable, but the graph finishes as failed. If a method runs out of memory, is interrupted or crashes
+ * its workers, it and all later calls fail until {@link TaskFuture#retry} succeeds. Calls cannot be cancelled.
+ *
+ * <p>Each call uses two tasks and stores the complete state for as long as the graph is kept. A program that reopens the
+ * graph must either {@linkplain OpenGraph#replayingCalls replay its calls}, or cancel the graph and continue from
+ * {@link #lastState}. This class is thread-safe.
  *
  * @param <S> the type of the object
  */

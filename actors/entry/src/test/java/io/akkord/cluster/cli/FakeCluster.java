@@ -1,5 +1,10 @@
 package io.akkord.cluster.cli;
 
+import java.util.function.Function;
+import java.time.Instant;
+import io.akkord.api.Coordination;
+import io.akkord.api.Schedule;
+import io.akkord.api.GraphFilter;
 import io.akkord.actors.client.ClusterAdmin;
 import io.akkord.actors.operator.LiveTasks;
 import io.akkord.actors.operator.OperatorChannel;
@@ -223,6 +228,46 @@ final class FakeCluster implements ClusterAccess, Session {
 
     @Override
     public OpenGraph open(GraphOptions options) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void delete(GraphId graph) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void signal(GraphId graph, String name, Object value) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void signal(GraphId graph, String name, Object value, String idempotencyKey) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void signalWithStart(String graph, Task<?> workflow, String name, Object value, String idempotencyKey) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public <T> Task<T> scatter(T value) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Coordination coordination() {
         throw new UnsupportedOperationException();
     }
 

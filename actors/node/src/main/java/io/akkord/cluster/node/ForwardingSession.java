@@ -1,5 +1,7 @@
 package io.akkord.cluster.node;
 
+import java.util.List;
+import io.akkord.api.Operation;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Session;
@@ -32,5 +34,10 @@ public interface ForwardingSession extends Session, RuntimeSession {
     default void signalInTransaction(
             ApplicationTransaction transaction, GraphId graph, String name, Object value, String key) {
         RuntimeSession.of(inner()).signalInTransaction(transaction, graph, name, value, key);
+    }
+
+    @Override
+    default long digest(Operation method, List<Object> arguments) {
+        return RuntimeSession.of(inner()).digest(method, arguments);
     }
 }

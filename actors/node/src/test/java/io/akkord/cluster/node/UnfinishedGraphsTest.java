@@ -3,6 +3,9 @@ package io.akkord.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.Results;
+import io.akkord.api.OpenGraph;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -95,17 +98,57 @@ class UnfinishedGraphsTest {
         return session.attach("report").status().toCompletableFuture().get(1, TimeUnit.MINUTES);
     }
 
+    private static OpenGraph desk(AkkordNode node) {
+        return node.akkord().open(GraphOptions.DEFAULT.withId("desk"));
+    }
+
+    private void leaveOneTicket() {
+        try (AkkordNode node = program("on")) {
+            assertThat(desk(node).stateful("tickets", Tickets::new).call(Tickets::next).await()).isEqualTo(1);
+        }
+    }
+
     @Test
-    void aProgramIsWarnedThatAStatefulObjectWillRepeatItsAnswers() {
-        for (int start = 0; start < 2; start++) {
+    void aReopenedStatefulObjectRefusesNewCallsAndGoesOnFromItsLastState() {
+        leaveOneTicket();
+        try (AkkordNode node = program("on")) {
+            assertThatThrownBy(() -> desk(node).stateful("tickets", Tickets::new))
+                    .isInstanceOf(GraphRejectedException.class)
+                    .hasMessageContainingAll("tickets of graph desk", "replayingCalls", "Session.entity");
+            assertThatThrownBy(() -> desk(node).statefulOf("tickets", new Tickets()))
+                    .isInstanceOf(GraphRejectedException.class);
+
+            GraphHandle<?> old = node.akkord().attach("desk");
+            Results.await(old.cancel("replaced"));
+            Stateful<Tickets> tickets = node.akkord().open().statefulOf("tickets", Stateful.lastState(old, "tickets", Tickets.class));
+            assertThat(tickets.call(Tickets::next).await()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aProgramThatReplaysItsCallsGetsTheRecordedAnswersAndGoesOn() {
+        leaveOneTicket();
+        try (AkkordNode node = program("on")) {
+            Stateful<Tickets> tickets = desk(node).replayingCalls().stateful("tickets", Tickets::new);
+            assertThat(tickets.call(Tickets::next).await()).isEqualTo(1);
+            assertThat(tickets.call(Tickets::next).await()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aReplayedCallThatDiffersIsRefused() {
+        leaveOneTicket();
+        try (AkkordNode node = program("on")) {
+            Stateful<Tickets> tickets = desk(node).replayingCalls().stateful("tickets", Tickets::new);
+            assertThatThrownBy(() -> tickets.call(each -> each.next() + 1).await()).isInstanceOf(GraphRejectedException.class);
+        }
+    }
+
+    @Test
+    void anEntityTakesTheCallsOfEachProgram() {
+        for (int start = 1; start <= 2; start++) {
             try (AkkordNode node = program("on")) {
-                Stateful<Tickets> tickets =
-                        node.akkord().open(GraphOptions.DEFAULT.withId("desk")).stateful("tickets", Tickets::new);
-                assertThat(notices.list)
-                        .filteredOn(notice ->
-                                notice.getFormattedMessage().matches(".*tickets of graph desk.*Session.entity."))
-                        .hasSize(start);
-                assertThat(tickets.call(Tickets::next).await()).isEqualTo(1);
+                assertThat(node.akkord().entity("desk", Tickets::new).call(Tickets::next)).isEqualTo(start);
             }
         }
     }

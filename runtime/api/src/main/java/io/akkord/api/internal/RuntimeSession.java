@@ -1,5 +1,6 @@
 package io.akkord.api.internal;
 
+import io.akkord.api.Operation;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Results;
@@ -46,6 +47,11 @@ public interface RuntimeSession {
     /** Waits for a limited time by the session's clock, and returns whether the stage is done. */
     default boolean await(CompletionStage<?> stage, Duration limit) {
         return Results.awaitAny(List.of(stage), limit);
+    }
+
+    /** Returns a hash of a method and its arguments that is the same in every process, and after a recompilation. */
+    default long digest(Operation method, List<Object> arguments) {
+        throw new UnsupportedOperationException("this session does not implement callOnce");
     }
 
     /** Starts a named graph if the transaction commits. */

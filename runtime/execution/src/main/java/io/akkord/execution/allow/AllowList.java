@@ -1,5 +1,6 @@
 package io.akkord.execution.allow;
 
+import io.akkord.api.internal.CallDigest;
 import io.akkord.api.EffectToken;
 import io.akkord.api.EntityGraph;
 import io.akkord.api.GraphId;
@@ -44,6 +45,7 @@ public final class AllowList {
 
     /** The plain values that the API itself puts into the arguments and results of a program's tasks. */
     private static final Set<String> API_VALUES = Stream.of(
+                    CallDigest.class,
                     EffectToken.class,
                     GraphId.class,
                     RetryPolicy.class,

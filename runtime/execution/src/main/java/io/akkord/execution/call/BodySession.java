@@ -1,5 +1,6 @@
 package io.akkord.execution.call;
 
+import io.akkord.api.Operation;
 import io.akkord.api.Awaited;
 import io.akkord.api.Coordination;
 import io.akkord.api.CurrentSession;
@@ -402,5 +403,10 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     public void signalInTransaction(
             ApplicationTransaction transaction, GraphId graph, String name, Object value, String key) {
         RuntimeSession.of(outer()).signalInTransaction(transaction, graph, name, value, key);
+    }
+
+    @Override
+    public long digest(Operation method, List<Object> arguments) {
+        return RuntimeSession.of(outer()).digest(method, arguments);
     }
 }

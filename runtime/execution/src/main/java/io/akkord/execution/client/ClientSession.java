@@ -1,5 +1,10 @@
 package io.akkord.execution.client;
 
+import io.akkord.api.Operation;
+import io.akkord.core.packed.Sha256;
+import io.akkord.core.packed.PackedWriter;
+import io.akkord.core.graph.CodeFingerprint;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
@@ -280,5 +285,17 @@ public abstract class ClientSession implements Session, RuntimeSession {
     @Override
     public Session unrecorded() {
         return isInTask() ? RuntimeSession.of(Session.current()).unrecorded() : this;
+    }
+
+    @Override
+    public long digest(Operation method, List<Object> arguments) {
+        OperationEncoder encoder = encoder();
+        OperationSpec spec = encoder.operation(method, Task.Kind.METHOD);
+        String name = spec.lambda() && CodeFingerprint.is(spec.fingerprint())
+                ? "lambda " + CodeFingerprint.identity(spec.fingerprint())
+                : spec.methodName();
+        PackedWriter call = new PackedWriter().text(name).bytes(spec.captured());
+        arguments.forEach(argument -> call.bytes(encoder.value(argument, () -> "the argument")));
+        return Sha256.prefix(call.toBytes());
     }
 }

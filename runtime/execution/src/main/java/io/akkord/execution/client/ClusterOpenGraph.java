@@ -1,5 +1,6 @@
 package io.akkord.execution.client;
 
+import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
@@ -51,6 +52,7 @@ final class ClusterOpenGraph implements OpenGraph {
     private final SubmissionTerms terms;
     private final GraphCompiler compiler;
     private final Consumer<Task<?>> check;
+    private volatile boolean isReplaying;
     private long extensions;
     private CompletionStage<GraphStatus> last = CompletableFuture.completedFuture(null);
     /** Those sent last, by their number modulo the window. */
@@ -114,13 +116,13 @@ final class ClusterOpenGraph implements OpenGraph {
 
     @Override
     public <S> Stateful<S> stateful(String name, Operation0<S> constructor) {
-        warnIfCalledBefore(name);
+        refuseIfCalledBefore(name);
         return OpenGraph.super.stateful(name, constructor);
     }
 
     @Override
     public <S> Stateful<S> statefulOf(String name, S first) {
-        warnIfCalledBefore(name);
+        refuseIfCalledBefore(name);
         Stateful<S> object = OpenGraph.super.statefulOf(name, first);
         try {
             Aliases.refuse(first);
@@ -131,14 +133,28 @@ final class ClusterOpenGraph implements OpenGraph {
         return object;
     }
 
-    /** Nothing tells a program that repeats its calls after a crash from one that means new calls, so both are told what will happen. */
-    private void warnIfCalledBefore(String name) {
-        if (terms.options().id().isPresent()
-                && gateway.finish(tasks.status(name + "@1").handle((firstCall, unknown) -> unknown == null))) {
-            Notice.give("The stateful object " + name + " of graph " + id
-                    + " has been called before. Calls are identified by their position, so new calls"
-                    + " return the recorded results of the earlier calls instead of running. To call"
-                    + " an object in its current state, use Session.entity.");
+    @Override
+    public OpenGraph replayingCalls() {
+        isReplaying = true;
+        return this;
+    }
+
+    /** Calls are identified by their position, so a new call would get the answer of an earlier one. */
+    private void refuseIfCalledBefore(String name) {
+        if (!isReplaying && terms.options().id().isPresent() && hasTask(name + "@1")) {
+            throw new GraphRejectedException("the stateful object " + name + " of graph " + id
+                    + " has been called before, and cannot take new calls. Call replayingCalls() on the graph if this"
+                    + " program repeats its calls from the first one. Otherwise, cancel the graph and continue from"
+                    + " Stateful.lastState, or use Session.entity");
+        }
+    }
+
+    private boolean hasTask(String key) {
+        try {
+            gateway.finish(tasks.status(key));
+            return true;
+        } catch (GraphNotFoundException absent) {
+            return false;
         }
     }
 

@@ -1,5 +1,12 @@
 package io.akkord.execution.direct;
 
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.time.Instant;
+import io.akkord.api.Coordination;
+import io.akkord.api.Schedule;
+import io.akkord.api.GraphFilter;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
@@ -123,6 +130,41 @@ public final class DirectSession implements Session {
     @Override
     public OpenGraph open(GraphOptions options) {
         throw unsupported("an open graph");
+    }
+
+    @Override
+    public CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
+        throw unsupported("a listing of graphs");
+    }
+
+    @Override
+    public void signal(GraphId graph, String name, Object value) {
+        throw unsupported("a signal");
+    }
+
+    @Override
+    public void signal(GraphId graph, String name, Object value, String idempotencyKey) {
+        throw unsupported("a signal");
+    }
+
+    @Override
+    public void signalWithStart(String graph, Task<?> workflow, String name, Object value, String idempotencyKey) {
+        throw unsupported("a signal");
+    }
+
+    @Override
+    public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
+        throw unsupported("a schedule");
+    }
+
+    @Override
+    public <T> Task<T> scatter(T value) {
+        throw unsupported("a scattered value");
+    }
+
+    @Override
+    public Coordination coordination() {
+        throw unsupported("locks, variables, queues and events");
     }
 
     @Override

@@ -25,7 +25,7 @@ public final class Account {
 
     /** The balance after all amounts that are covered. Started again under its name, it books none twice. */
     public static long bookAll(Session akkord, String name, List<Long> amounts) {
-        try (OpenGraph graph = akkord.open(GraphOptions.DEFAULT.withId(name))) {
+        try (OpenGraph graph = akkord.open(GraphOptions.DEFAULT.withId(name)).replayingCalls()) {
             Stateful<Account> account = graph.stateful("account", Account::new);
             amounts.forEach(amount -> account.call(Account::book, amount));
             return account.call(Account::balance).await();
