@@ -77,7 +77,7 @@ public record TaskOptions(
      */
     public TaskOptions {
         if (effect && !impure) {
-            throw new IllegalArgumentException("an effect is not pure; mark the task with asEffect()");
+            throw new IllegalArgumentException("an effect is not pure; mark the task with effect()");
         }
         deadline.ifPresent(time -> {
             if (time.isNegative() || time.isZero()) {
@@ -206,7 +206,11 @@ public record TaskOptions(
                 draft.limits = Stream.concat(limits.stream(), Stream.of(limit)).toList());
     }
 
-    /** Returns a copy that stores the result durably regardless of its size. */
+    /**
+     * Implements {@link Task#checkpointed}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
     public TaskOptions withCheckpoint() {
         return with(draft -> draft.checkpoint = true);
     }
@@ -221,12 +225,20 @@ public record TaskOptions(
         return with(draft -> draft.role = Optional.of(name));
     }
 
-    /** Returns a copy that marks the task as {@linkplain Task#impure() impure}. */
+    /**
+     * Implements {@link Task#impure}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
     public TaskOptions asImpure() {
         return with(draft -> draft.impure = true);
     }
 
-    /** Returns a copy that marks the task as an {@linkplain Task#effect() effect}, which is also impure. */
+    /**
+     * Implements {@link Task#effect}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
     public TaskOptions asEffect() {
         return with(draft -> {
             draft.impure = true;

@@ -255,7 +255,7 @@ class CollectionsInWorkflowsTest {
             case IMAGE -> {
                 saveImage(session, out);
                 yield session.compute(
-                                Images.files(out).with(new ImageStep.Grey()).save(Path.of(disk.at("grey")), "png"))
+                                Images.files(out).with(new ImageStep.Grey()).saving(Path.of(disk.at("grey")), "png"))
                         .size();
             }
             case IMAGE_MODEL -> {
@@ -388,7 +388,7 @@ class CollectionsInWorkflowsTest {
 
     private static String saveImage(Session session, String folder) {
         session.compute(
-                Images.of(Map.of("night", Task.literal(Raster.black(4, 4, 3)))).save(Path.of(folder), "png"));
+                Images.of(Map.of("night", Task.literal(Raster.black(4, 4, 3)))).saving(Path.of(folder), "png"));
         return folder + "/night.png";
     }
 

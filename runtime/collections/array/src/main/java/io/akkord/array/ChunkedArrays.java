@@ -69,7 +69,7 @@ public final class ChunkedArrays {
      * Returns a copy whose writes replace an existing array, which remains if the write fails. By default, they refuse a
      * directory that holds an array.
      */
-    public ChunkedArrays overwriting() {
+    public ChunkedArrays overwrite() {
         return new ChunkedArrays(session, graph, true);
     }
 
@@ -137,24 +137,24 @@ public final class ChunkedArrays {
      * Writes an array in Zarr format, and blocks until it is complete. Each chunk is written uncompressed by a separate
      * task, so the array may be larger than memory.
      *
-     * <p>The directory must be empty or absent, unless it holds an array and you call {@link #overwriting}.
+     * <p>The directory must be empty or absent, unless it holds an array and you call {@link #overwrite}.
      *
      * @param array the array to write, whose first chunk determines the shape of the stored chunks
      * @param url the path or URL of the array's directory
      * @param version the Zarr format version, 2 or 3
      * @throws IllegalArgumentException if the version is unsupported or the array is read from the same directory
      * @throws io.akkord.api.TaskFailedException if the directory is refused, or a chunk cannot be computed or written
-     * @see ZarrArrays#save(Chunked, String, int)
+     * @see ZarrArrays#saving(Chunked, String, int)
      */
     public void writeZarr(Chunked array, String url, int version) {
-        write(ZarrArrays.save(array, ArrayFile.of(url), version, overwrites), ArrayFile.of(url), Zarr::exists);
+        write(ZarrArrays.saving(array, ArrayFile.of(url), version, overwrites), ArrayFile.of(url), Zarr::exists);
     }
 
     /**
      * Writes an array as the files {@code 0.npy}, {@code 1.npy} and so on, and blocks until all are complete. There is
      * one file per chunk along the first axis, and chunks along other axes are merged.
      *
-     * <p>An existing stack is refused unless you call {@link #overwriting}. Prefer Zarr in object stores, where
+     * <p>An existing stack is refused unless you call {@link #overwrite}. Prefer Zarr in object stores, where
      * completing a stack copies every file to its final name.
      *
      * @param array an array with at least one axis
@@ -162,10 +162,10 @@ public final class ChunkedArrays {
      * @return the paths or URLs of the files, in the order of their numbers
      * @throws IllegalArgumentException if the array has no axis or is read from the stack in the same directory
      * @throws io.akkord.api.TaskFailedException if the directory is refused, or a chunk cannot be computed or written
-     * @see NumpyFiles#saveStack(Chunked, String)
+     * @see NumpyFiles#savingStack(Chunked, String)
      */
     public List<String> writeNpyStack(Chunked array, String url) {
-        return write(Task.gather(NumpyFiles.saveStack(array, url, overwrites)), ArrayFile.of(url), Stack::exists);
+        return write(Task.gather(NumpyFiles.savingStack(array, url, overwrites)), ArrayFile.of(url), Stack::exists);
     }
 
     private interface OutputTest {

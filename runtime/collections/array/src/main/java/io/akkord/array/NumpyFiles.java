@@ -29,12 +29,12 @@ import java.util.stream.Stream;
  * URL must therefore identify the same file on all workers and be permitted by their {@code akkord.files.allow}
  * setting.
  *
- * <p>{@link ChunkedArrays} writes an array immediately. The {@code saveStack} methods here only return tasks for a graph
+ * <p>{@link ChunkedArrays} writes an array immediately. The {@code savingStack} methods here only return tasks for a graph
  * of your own, and nothing is written until those tasks are computed.
  *
  * <pre>{@code
  * Chunked values = NumpyFiles.open("values.npy");
- * akkord.compute(NumpyFiles.saveStack(values.times(2), "doubled"));
+ * akkord.compute(NumpyFiles.savingStack(values.times(2), "doubled"));
  * }</pre>
  */
 public final class NumpyFiles {
@@ -138,7 +138,7 @@ public final class NumpyFiles {
     }
 
     /**
-     * Opens a directory of files named {@code 0.npy}, {@code 1.npy} and so on, as written by {@link #saveStack}.
+     * Opens a directory of files named {@code 0.npy}, {@code 1.npy} and so on, as written by {@link #savingStack}.
      *
      * @throws IllegalArgumentException if the directory has no such files or their numbering has a gap
      */
@@ -181,7 +181,7 @@ public final class NumpyFiles {
      * {@link ChunkedArrays#writeNpyStack} to write immediately.
      *
      * <p>The writes are idempotent effects. The stack appears when all files are written. The tasks fail if the
-     * directory holds a stack already. Use {@link #replaceStack} to overwrite it.
+     * directory holds a stack already. Use {@link #replacingStack} to overwrite it.
      *
      * <p>Prefer {@link ZarrArrays} in object stores, where completing a stack copies every file to its final name.
      *
@@ -191,27 +191,27 @@ public final class NumpyFiles {
      * @throws IllegalArgumentException if the array has no axis or is read from the stack in the same directory
      * @see #openStack(Path)
      */
-    public static List<Task<String>> saveStack(Chunked array, Path directory) {
-        return saveStack(array, ArrayFile.of(directory).url());
+    public static List<Task<String>> savingStack(Chunked array, Path directory) {
+        return savingStack(array, ArrayFile.of(directory).url());
     }
 
     /**
-     * Returns tasks that save an array to a path or URL, like {@link #saveStack(Chunked, Path)}. <b>Nothing is written
+     * Returns tasks that save an array to a path or URL, like {@link #savingStack(Chunked, Path)}. <b>Nothing is written
      * until the tasks are computed.</b> Use {@link ChunkedArrays#writeNpyStack} to write immediately.
      */
-    public static List<Task<String>> saveStack(Chunked array, String url) {
-        return saveStack(array, url, false);
+    public static List<Task<String>> savingStack(Chunked array, String url) {
+        return savingStack(array, url, false);
     }
 
     /**
-     * Returns tasks like {@link #saveStack(Chunked, String)} that also overwrite an existing stack. That stack remains if
+     * Returns tasks like {@link #savingStack(Chunked, String)} that also overwrite an existing stack. That stack remains if
      * the write fails.
      */
-    public static List<Task<String>> replaceStack(Chunked array, String url) {
-        return saveStack(array, url, true);
+    public static List<Task<String>> replacingStack(Chunked array, String url) {
+        return savingStack(array, url, true);
     }
 
-    static List<Task<String>> saveStack(Chunked array, String url, boolean overwrites) {
+    static List<Task<String>> savingStack(Chunked array, String url, boolean overwrites) {
         if (array.rank() == 0) {
             throw new IllegalArgumentException("a stack needs an array with at least one axis; call reshape(1) first");
         }
@@ -232,5 +232,14 @@ public final class NumpyFiles {
         return IntStream.range(0, parts.size())
                 .mapToObj(number -> Task.combine(Stack::file, complete, Task.literal(number)))
                 .toList();
+    }
+
+    /**
+     * Same as {@link #savingStack(Chunked, Path)}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
+    public static List<Task<String>> saveStack(Chunked array, Path directory) {
+        return savingStack(array, directory);
     }
 }

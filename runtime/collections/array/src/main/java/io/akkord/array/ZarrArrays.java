@@ -26,12 +26,12 @@ import java.util.stream.IntStream;
  * uncompressed. A path or URL must identify the same directory on all workers and be permitted by their
  * {@code akkord.files.allow} setting.
  *
- * <p>{@link ChunkedArrays} writes an array immediately. The {@code save} methods here only return a task for a graph of
+ * <p>{@link ChunkedArrays} writes an array immediately. The {@code saving} methods here only return a task for a graph of
  * your own, and nothing is written until that task is computed.
  *
  * <pre>{@code
  * Chunked temperature = ZarrArrays.open("temperature.zarr");
- * akkord.compute(ZarrArrays.save(temperature.mean(0), "mean.zarr", 3));
+ * akkord.compute(ZarrArrays.saving(temperature.mean(0), "mean.zarr", 3));
  * }</pre>
  */
 public final class ZarrArrays {
@@ -74,7 +74,7 @@ public final class ZarrArrays {
      * is computed.</b> Use {@link ChunkedArrays#writeZarr(Chunked, String, int)} to write immediately.
      *
      * <p>The writes are idempotent effects. The task fails if the directory holds an array or other files. Use
-     * {@link #replace} to overwrite an array.
+     * {@link #replacing} to overwrite an array.
      *
      * <p>The array is rechunked to the shape of its first chunk. Each chunk is written uncompressed by a separate task,
      * so the array may be larger than memory.
@@ -84,27 +84,36 @@ public final class ZarrArrays {
      * @param version the Zarr format version, 2 or 3
      * @throws IllegalArgumentException if the version is unsupported or the array is read from the same directory
      */
-    public static Task<String> save(Chunked array, Path directory, int version) {
-        return save(array, ArrayFile.of(directory), version, false);
+    public static Task<String> saving(Chunked array, Path directory, int version) {
+        return saving(array, ArrayFile.of(directory), version, false);
     }
 
     /**
-     * Returns a task that writes an array to a path or URL, like {@link #save(Chunked, Path, int)}. <b>Nothing is written
+     * Returns a task that writes an array to a path or URL, like {@link #saving(Chunked, Path, int)}. <b>Nothing is written
      * until the task is computed.</b> Use {@link ChunkedArrays#writeZarr(Chunked, String, int)} to write immediately.
      */
-    public static Task<String> save(Chunked array, String url, int version) {
-        return save(array, ArrayFile.of(url), version, false);
+    public static Task<String> saving(Chunked array, String url, int version) {
+        return saving(array, ArrayFile.of(url), version, false);
     }
 
     /**
-     * Returns a task like {@link #save(Chunked, String, int)} that also overwrites an existing array, including its
-     * attributes. That array remains if the write fails.
+     * Same as {@link #saving(Chunked, Path, int)}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
      */
-    public static Task<String> replace(Chunked array, String url, int version) {
-        return save(array, ArrayFile.of(url), version, true);
+    public static Task<String> save(Chunked array, Path directory, int version) {
+        return saving(array, directory, version);
     }
 
-    static Task<String> save(Chunked array, ArrayFile directory, int version, boolean overwrites) {
+    /**
+     * Returns a task like {@link #saving(Chunked, String, int)} that also overwrites an existing array, including its
+     * attributes. That array remains if the write fails.
+     */
+    public static Task<String> replacing(Chunked array, String url, int version) {
+        return saving(array, ArrayFile.of(url), version, true);
+    }
+
+    static Task<String> saving(Chunked array, ArrayFile directory, int version, boolean overwrites) {
         if (version != 2 && version != 3) {
             throw new IllegalArgumentException("Zarr has the versions 2 and 3, not " + version);
         }

@@ -71,8 +71,8 @@ class AllowedFilesTest {
         Path array = folder.resolve("a.zarr");
         onWorker(List.of(array.toString()), () -> {
             InlineSession session = new InlineSession();
-            session.compute(ZarrArrays.save(Create.arange(3), array, 3));
-            session.compute(ZarrArrays.replace(Create.arange(4), array.toString(), 3));
+            session.compute(ZarrArrays.saving(Create.arange(3), array, 3));
+            session.compute(ZarrArrays.replacing(Create.arange(4), array.toString(), 3));
             assertThat(ZarrArrays.open(array).compute(session).longs()).containsExactly(0, 1, 2, 3);
         });
     }

@@ -190,7 +190,7 @@ class ArrayCommitTest extends Surroundings {
     void numberedArraysInADirectoryAreNotTakenForItsChunks() {
         Chunked numbers = Create.of(Block.of(OLD), Chunks.regular(new long[] {OLD.length}, 1));
         try (InlineSession session = new InlineSession()) {
-            ChunkedArrays arrays = ChunkedArrays.in(session).overwriting();
+            ChunkedArrays arrays = ChunkedArrays.in(session).overwrite();
             arrays.writeZarr(numbers, root + "/2024", 2);
 
             assertThatThrownBy(() -> arrays.writeZarr(numbers, root.toString(), 2))

@@ -105,7 +105,7 @@ class ChunkedArraysTest {
         arrays.named("job").writeZarr(numbers(), at("out"));
         assertThat(metadata).doesNotExist();
 
-        arrays.overwriting().writeZarr(numbers(), at("out"));
+        arrays.overwrite().writeZarr(numbers(), at("out"));
         assertThat(metadata).exists();
     }
 
@@ -113,7 +113,7 @@ class ChunkedArraysTest {
     void aNamedComputationReturnsItsRecordedResult() {
         arrays.writeZarr(numbers(), at("in"));
         Block first = arrays.named("sum").compute(arrays.zarr(at("in")).sum());
-        arrays.overwriting().writeZarr(numbers().plus(1), at("in"));
+        arrays.overwrite().writeZarr(numbers().plus(1), at("in"));
 
         assertThat(arrays.named("sum").compute(arrays.zarr(at("in")).sum())).isEqualTo(first);
         assertThat(arrays.compute(arrays.zarr(at("in")).sum()).longs()).containsExactly(78);
@@ -134,7 +134,7 @@ class ChunkedArraysTest {
         arrays.writeZarr(numbers(), at("in"));
         arrays.writeNpyStack(numbers(), at("stack"));
         Chunked sum = arrays.zarr(at("in")).plus(arrays.npyStack(at("stack")));
-        ChunkedArrays job = arrays.overwriting().named("job");
+        ChunkedArrays job = arrays.overwrite().named("job");
         for (int call = 0; call < 2; call++) {
             assertThat(Warnings.during(() -> job.writeZarr(sum, at("out")))).isEmpty();
         }
@@ -143,14 +143,14 @@ class ChunkedArraysTest {
         assertThat(Warnings.during(() -> job.writeZarr(sum, at("out"))))
                 .contains("has been deleted")
                 .doesNotContain("have changed");
-        arrays.overwriting().writeZarr(numbers().plus(1), at("in"));
+        arrays.overwrite().writeZarr(numbers().plus(1), at("in"));
         assertThat(Warnings.during(() -> job.writeZarr(sum, at("out")))).contains("have changed");
 
         session.delete(GraphId.of("job"));
         for (int call = 0; call < 2; call++) {
             assertThat(Warnings.during(() -> job.writeZarr(sum, at("out")))).isEmpty();
         }
-        arrays.overwriting().writeNpyStack(numbers().plus(1), at("stack"));
+        arrays.overwrite().writeNpyStack(numbers().plus(1), at("stack"));
         assertThat(Warnings.during(() -> job.writeZarr(sum, at("out")))).contains("have changed");
     }
 
@@ -169,7 +169,7 @@ class ChunkedArraysTest {
             assertThat(Warnings.during(() -> session.compute(job))).isEmpty();
         }
 
-        arrays.overwriting().writeZarr(numbers().plus(1), at("in"));
+        arrays.overwrite().writeZarr(numbers().plus(1), at("in"));
         assertThat(Warnings.during(() -> session.compute(job))).contains("\"copy\"", "\"sum\"", "have changed");
     }
 }

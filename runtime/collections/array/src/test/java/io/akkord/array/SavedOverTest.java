@@ -55,8 +55,8 @@ class SavedOverTest {
     @ParameterizedTest
     @CsvSource({"2, 2", "2, 3", "3, 2", "3, 3"})
     void aZarrArrayReplacesTheOneBeforeIt(int before, int after) {
-        session.compute(ZarrArrays.save(numbers(0), folder, before));
-        session.compute(ZarrArrays.replace(numbers(50), folder.toString(), after));
+        session.compute(ZarrArrays.saving(numbers(0), folder, before));
+        session.compute(ZarrArrays.replacing(numbers(50), folder.toString(), after));
         assertThat(ZarrArrays.open(folder).compute(session))
                 .isEqualTo(numbers(50).compute(session));
     }
@@ -64,8 +64,8 @@ class SavedOverTest {
     @Test
     void twoZarrArraysInOneDirectoryAreNotConfused() throws IOException {
         Path other = folder.resolve("other");
-        session.compute(ZarrArrays.save(numbers(0), folder, 2));
-        session.compute(ZarrArrays.save(numbers(50), other, 3));
+        session.compute(ZarrArrays.saving(numbers(0), folder, 2));
+        session.compute(ZarrArrays.saving(numbers(50), other, 3));
         Files.move(other.resolve("zarr.json"), folder.resolve("zarr.json"));
         assertThatThrownBy(() -> ZarrArrays.open(folder))
                 .hasMessageContaining("has two arrays")
@@ -75,9 +75,9 @@ class SavedOverTest {
     @ParameterizedTest
     @CsvSource({"2, 2", "2, 3", "3, 2", "3, 3"})
     void aZarrArrayStaysUntilItsReplacementIsComplete(int before, int after) {
-        session.compute(ZarrArrays.save(numbers(0), folder, before));
+        session.compute(ZarrArrays.saving(numbers(0), folder, before));
         Chunked half = Create.concatenate(0, numbers(50), failing(62)).rechunk(1, 3);
-        assertThatThrownBy(() -> session.compute(ZarrArrays.replace(half, folder.toString(), after)))
+        assertThatThrownBy(() -> session.compute(ZarrArrays.replacing(half, folder.toString(), after)))
                 .hasStackTraceContaining("as it should");
 
         assertThat(ZarrArrays.open(folder).compute(session))
@@ -86,15 +86,15 @@ class SavedOverTest {
 
     @Test
     void aNewZarrArrayThatIsSavedInPartCannotBeOpened() {
-        assertThatThrownBy(() -> session.compute(ZarrArrays.save(failing(50), folder, 3)));
+        assertThatThrownBy(() -> session.compute(ZarrArrays.saving(failing(50), folder, 3)));
         assertThatThrownBy(() -> ZarrArrays.open(folder)).hasMessageContaining("still being saved");
-        session.compute(ZarrArrays.save(numbers(0), folder, 3));
+        session.compute(ZarrArrays.saving(numbers(0), folder, 3));
     }
 
     @Test
     void aGroupIsNotReplacedByAnArray() throws IOException {
         Files.writeString(folder.resolve("zarr.json"), "{\"zarr_format\": 3, \"node_type\": \"group\"}");
-        assertThatThrownBy(() -> session.compute(ZarrArrays.save(numbers(0), folder, 3)))
+        assertThatThrownBy(() -> session.compute(ZarrArrays.saving(numbers(0), folder, 3)))
                 .hasStackTraceContaining("is a Zarr group");
         assertThat(folder.resolve("zarr.json")).exists();
     }
@@ -102,14 +102,14 @@ class SavedOverTest {
     @Test
     void aZarrArrayIsNotSavedOverItsSource() throws IOException {
         Path source = folder.resolve("array");
-        session.compute(ZarrArrays.save(numbers(0), source, 3));
+        session.compute(ZarrArrays.saving(numbers(0), source, 3));
         assertThat(paths(source)).allSatisfy(path -> {
-            assertThatThrownBy(() -> ZarrArrays.save(ZarrArrays.open(source).transpose(), path, 2))
+            assertThatThrownBy(() -> ZarrArrays.saving(ZarrArrays.open(source).transpose(), path, 2))
                     .hasMessageContaining("save it in another directory");
-            assertThatThrownBy(() -> ZarrArrays.save(ZarrArrays.open(path).plus(1), source, 3))
+            assertThatThrownBy(() -> ZarrArrays.saving(ZarrArrays.open(path).plus(1), source, 3))
                     .hasMessageContaining("save it in another directory");
         });
-        session.compute(ZarrArrays.save(ZarrArrays.open(source).plus(1), folder.resolve("next"), 3));
+        session.compute(ZarrArrays.saving(ZarrArrays.open(source).plus(1), folder.resolve("next"), 3));
         assertThat(ZarrArrays.open(folder.resolve("next")).compute(session))
                 .isEqualTo(numbers(1).compute(session));
     }
@@ -117,34 +117,34 @@ class SavedOverTest {
     @Test
     void aStackIsNotSavedOverItsSource() throws IOException {
         Path source = folder.resolve("stack");
-        session.compute(NumpyFiles.saveStack(numbers(0), source));
+        session.compute(NumpyFiles.savingStack(numbers(0), source));
         assertThat(paths(source)).allSatisfy(path -> {
             assertThatThrownBy(() ->
-                            NumpyFiles.saveStack(NumpyFiles.openStack(source).flip(0), path))
+                            NumpyFiles.savingStack(NumpyFiles.openStack(source).flip(0), path))
                     .hasMessageContaining("save it in another directory");
             assertThatThrownBy(() ->
-                            NumpyFiles.saveStack(NumpyFiles.openStack(path).flip(0), source))
+                            NumpyFiles.savingStack(NumpyFiles.openStack(path).flip(0), source))
                     .hasMessageContaining("save it in another directory");
         });
         // A link to one of its files is the same file, and one that lies beside them is none of them.
         Path linked = Files.createSymbolicLink(folder.resolve("linked.npy"), source.resolve("2.npy"));
-        assertThatThrownBy(() -> NumpyFiles.saveStack(NumpyFiles.open(linked), source))
+        assertThatThrownBy(() -> NumpyFiles.savingStack(NumpyFiles.open(linked), source))
                 .hasMessageContaining("save it in another directory");
         Path beside = Files.copy(source.resolve("2.npy"), source.resolve("input.npy"));
-        session.compute(NumpyFiles.replaceStack(NumpyFiles.open(beside), source.toString()));
+        session.compute(NumpyFiles.replacingStack(NumpyFiles.open(beside), source.toString()));
         assertThat(NumpyFiles.openStack(source).compute(session).longs()).containsExactly(6, 7, 8);
     }
 
     @Test
     void aStackIsThereWhenItIsComplete() {
-        session.compute(NumpyFiles.saveStack(numbers(0), folder));
-        List<Task<String>> failing = NumpyFiles.replaceStack(
+        session.compute(NumpyFiles.savingStack(numbers(0), folder));
+        List<Task<String>> failing = NumpyFiles.replacingStack(
                 Create.concatenate(0, numbers(50), failing(62)).rechunk(1, 3), folder.toString());
         assertThatThrownBy(() -> session.compute(failing));
         assertThat(NumpyFiles.openStack(folder).compute(session))
                 .isEqualTo(numbers(0).compute(session));
         // Whoever computes some of the tasks gets the whole stack.
-        List<Task<String>> files = NumpyFiles.replaceStack(numbers(50), folder.toString());
+        List<Task<String>> files = NumpyFiles.replacingStack(numbers(50), folder.toString());
         assertThat(session.compute(files.subList(0, 2)))
                 .containsExactly(
                         folder.resolve("0.npy").toString(),
@@ -156,7 +156,7 @@ class SavedOverTest {
     @ParameterizedTest
     @CsvSource({"0, 1.npy", "2, 3.npy"})
     void aStackWithAGapIsRefused(int missing, String next) throws IOException {
-        session.compute(NumpyFiles.saveStack(numbers(0), folder));
+        session.compute(NumpyFiles.savingStack(numbers(0), folder));
         Files.delete(folder.resolve(missing + ".npy"));
         assertThatThrownBy(() -> NumpyFiles.openStack(folder))
                 .hasMessageContaining("has " + next + ", but no " + missing + ".npy");
@@ -186,7 +186,7 @@ class SavedOverTest {
         }
         assertThatThrownBy(() -> arrays.writeNpyStack(numbers(50), folder.toString()))
                 .hasMessageContaining("1.npy, which is no part of a stack");
-        assertThatThrownBy(() -> arrays.overwriting().writeZarr(numbers(50), folder.toString()))
+        assertThatThrownBy(() -> arrays.overwrite().writeZarr(numbers(50), folder.toString()))
                 .hasMessageContaining("no part of a Zarr array");
         assertThat(List.of(arrays.zarr(folder + "/zarr"), arrays.npyStack(folder + "/stack")))
                 .allSatisfy(array ->
@@ -211,7 +211,7 @@ class SavedOverTest {
 
     @Test
     void nothingRemainsOfAnArrayWithOtherAxesOrAttributes() throws IOException {
-        ChunkedArrays arrays = ChunkedArrays.in(session).overwriting();
+        ChunkedArrays arrays = ChunkedArrays.in(session).overwrite();
         arrays.writeZarr(numbers(0), folder.toString(), 2);
         Files.writeString(folder.resolve(".zattrs"), "{\"scale_factor\": 0.01}");
 
@@ -238,10 +238,10 @@ class SavedOverTest {
         for (String group : List.of(".zgroup", "sub/.zgroup")) {
             Storage.unguarded().write(folder + "/" + group, Storage.Content.of("{\"zarr_format\": 2}".getBytes(UTF_8)));
         }
-        session.compute(ZarrArrays.save(numbers(0), folder.resolve("t"), 2));
+        session.compute(ZarrArrays.saving(numbers(0), folder.resolve("t"), 2));
         Files.writeString(folder.resolve(file), json);
 
-        assertThatThrownBy(() -> session.compute(ZarrArrays.replace(numbers(50), folder + "/" + name, version)))
+        assertThatThrownBy(() -> session.compute(ZarrArrays.replacing(numbers(50), folder + "/" + name, version)))
                 .hasMessageContaining(why);
         assertThat(folder.resolve("t/.zarray")).exists();
     }

@@ -42,7 +42,7 @@ class StoredArraysTest {
     @EnumSource
     void aStackOfNumpyFilesComesBack(DType type) {
         Chunked array = numbers(type, 3, 8, 4);
-        List<String> files = session.compute(NumpyFiles.saveStack(array, directory));
+        List<String> files = session.compute(NumpyFiles.savingStack(array, directory));
         assertThat(files).hasSize(3);
         Chunked back = NumpyFiles.openStack(directory);
         assertThat(back.chunks().lengths(0)).containsExactly(3, 3, 2);
@@ -98,7 +98,7 @@ class StoredArraysTest {
         for (DType type : DType.values()) {
             Path path = directory.resolve(type + "-" + version);
             Chunked array = numbers(type, 3, 7, 5);
-            session.compute(ZarrArrays.save(array, path, version));
+            session.compute(ZarrArrays.saving(array, path, version));
             Chunked back = ZarrArrays.open(path);
             assertThat(back.chunks()).isEqualTo(array.chunks());
             assertThat(back.compute(session)).isEqualTo(array.compute(session));
@@ -109,12 +109,12 @@ class StoredArraysTest {
     void zarrChunksLieAsTheFormatSays() throws IOException {
         Path second = directory.resolve("second");
         Chunked array = Create.of(Block.of(new int[] {1, 2, 3, 4, 5, 6}, 2, 3), Chunks.regular(new long[] {2, 3}, 2));
-        session.compute(ZarrArrays.save(array, second, 2));
+        session.compute(ZarrArrays.saving(array, second, 2));
         // The chunk at the end is stored whole, row after row, little-endian.
         assertThat(Files.readAllBytes(second.resolve("0.1")))
                 .containsExactly(3, 0, 0, 0, 0, 0, 0, 0, 6, 0, 0, 0, 0, 0, 0, 0);
         Path third = directory.resolve("third");
-        session.compute(ZarrArrays.save(array, third, 3));
+        session.compute(ZarrArrays.saving(array, third, 3));
         assertThat(Files.readAllBytes(third.resolve("c/0/1"))).isEqualTo(Files.readAllBytes(second.resolve("0.1")));
     }
 
@@ -153,9 +153,9 @@ class StoredArraysTest {
 
     @Test
     void aShorterStackLeavesNothingOfALongerOne() {
-        session.compute(NumpyFiles.saveStack(numbers(DType.INT, 1, 6, 2), directory));
+        session.compute(NumpyFiles.savingStack(numbers(DType.INT, 1, 6, 2), directory));
         Chunked shorter = numbers(DType.INT, 2, 4, 2);
-        session.compute(NumpyFiles.replaceStack(shorter, directory.toString()));
+        session.compute(NumpyFiles.replacingStack(shorter, directory.toString()));
         assertThat(NumpyFiles.openStack(directory).compute(session)).isEqualTo(shorter.compute(session));
     }
 

@@ -112,7 +112,7 @@ public sealed class Actions<T> permits Bag {
      * }</pre>
      *
      * @param output the format and the directory, which must be empty or absent unless you use
-     *     {@link Output#overwriting}
+     *     {@link Output#overwrite}
      * @see Bag#repartition
      */
     public List<StoredFile> write(Output output) {

@@ -14,7 +14,7 @@ import java.util.List;
  *
  * <pre>{@code
  * Bag<String> lines = Bags.in(akkord).lines("logs").distinct();
- * lines.write(Output.text("unique-lines").compressed(Compression.GZIP).overwriting());
+ * lines.write(Output.text("unique-lines").compressed(Compression.GZIP).overwrite());
  * }</pre>
  */
 public final class Output {
@@ -52,7 +52,7 @@ public final class Output {
      * Returns a copy that replaces the contents of the directory, which may be the bag's own input. By default, the
      * directory must be empty or absent.
      */
-    public Output overwriting() {
+    public Output overwrite() {
         return new Output(folder, syntax, compression, true);
     }
 

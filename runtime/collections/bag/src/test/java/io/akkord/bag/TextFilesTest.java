@@ -96,11 +96,11 @@ class TextFilesTest extends InlineBags {
         Bag<Integer> read = bags.withPartitionBytes(5).lines(out).map(Integer::parseInt);
 
         assertThatThrownBy(() -> read.write(Output.text(out))).hasMessageContaining("exists already");
-        assertThatThrownBy(() -> read.map(n -> 6 / n).write(Output.text(out).overwriting()))
+        assertThatThrownBy(() -> read.map(n -> 6 / n).write(Output.text(out).overwrite()))
                 .hasCauseInstanceOf(ArithmeticException.class);
-        assertThatThrownBy(() -> read.map(n -> "a\nb").write(Output.text(out).overwriting()))
+        assertThatThrownBy(() -> read.map(n -> "a\nb").write(Output.text(out).overwrite()))
                 .hasMessageContaining("contains a line break");
-        assertThat(read.map(n -> n + 1).write(Output.text(out).overwriting()))
+        assertThat(read.map(n -> n + 1).write(Output.text(out).overwrite()))
                 .extracting(StoredFile::name)
                 .containsExactly("part-00000.txt", "part-00001.txt", "part-00002.txt");
         assertThat(read.toList()).containsExactly(2, 3, 1);
@@ -111,7 +111,7 @@ class TextFilesTest extends InlineBags {
         String out = folder + "/out";
         bags.of(List.of("a")).write(Output.text(out + "/day=1"));
         Task<List<StoredFile>> compaction =
-                bags.lines(out).distinct().tasks().write(Output.text(out).overwriting());
+                bags.lines(out).distinct().tasks().write(Output.text(out).overwrite());
         bags.of(List.of("b")).write(Output.text(out + "/day=2"));
 
         assertThatThrownBy(() -> session.compute(compaction)).hasMessageContaining("another writer");

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Task<List<Processed<Saved>>> saved = Images.files("photos")
  *         .onDamage(OnDamage.SKIP)
  *         .with(new ImageStep.Grey(), new ImageStep.Resize(100, 100, ImageStep.Filter.AREA))
- *         .save(Path.of("thumbnails"), "jpg");
+ *         .saving(Path.of("thumbnails"), "jpg");
  * akkord.compute("thumbnails", saved);
  * }</pre>
  */
@@ -120,20 +120,20 @@ public final class ImageBag {
         return with(new Work(work.steps(), mostPixels, work.onDamage()));
     }
 
-    /** Returns a copy whose {@linkplain #save(Path, String, int) saves} replace existing files. */
-    public ImageBag overwriting() {
+    /** Returns a copy whose {@linkplain #saving(Path, String, int) saves} replace existing files. */
+    public ImageBag overwrite() {
         return new ImageBag(sources, leftOut, work, true);
     }
 
     /**
-     * Returns a task that saves every image like {@link #save(Path, String, int)}, with a quality of 90 for lossy
+     * Returns a task that saves every image like {@link #saving(Path, String, int)}, with a quality of 90 for lossy
      * formats.
      *
      * @return a lazy task that produces the location, size and SHA-256 hash of each written file, in the order of
      *     {@link #names()}
      */
-    public Task<List<Processed<Saved>>> save(Path folder, String ending) {
-        return save(folder, ending, OutputFiles.QUALITY);
+    public Task<List<Processed<Saved>>> saving(Path folder, String ending) {
+        return saving(folder, ending, OutputFiles.QUALITY);
     }
 
     /**
@@ -141,7 +141,7 @@ public final class ImageBag {
      * written until the task is computed, whereas {@link Images#write} runs at once.
      *
      * <p>Each file appears atomically, and is durable once its task is recorded in the journal. The task fails if a file
-     * exists with other content, unless you call {@link #overwriting}.
+     * exists with other content, unless you call {@link #overwrite}.
      *
      * <p>The directory structure of the input is not preserved. If output names collide, ignoring case, later images
      * receive the suffixes {@code -2}, {@code -3} and so on.
@@ -154,27 +154,27 @@ public final class ImageBag {
      *     {@link #names()}
      * @throws IllegalArgumentException if the format or quality is invalid, or an input image would be overwritten
      */
-    public Task<List<Processed<Saved>>> save(Path folder, String ending, int quality) {
-        return save(folder.toAbsolutePath().toString(), ending, quality);
+    public Task<List<Processed<Saved>>> saving(Path folder, String ending, int quality) {
+        return saving(folder.toAbsolutePath().toString(), ending, quality);
     }
 
     /**
-     * Returns a task that saves every image to a path or URL, like {@link #save(Path, String)}.
+     * Returns a task that saves every image to a path or URL, like {@link #saving(Path, String)}.
      *
      * @return a lazy task that produces the location, size and SHA-256 hash of each written file, in the order of
      *     {@link #names()}
      */
-    public Task<List<Processed<Saved>>> save(String folder, String ending) {
-        return save(folder, ending, OutputFiles.QUALITY);
+    public Task<List<Processed<Saved>>> saving(String folder, String ending) {
+        return saving(folder, ending, OutputFiles.QUALITY);
     }
 
     /**
-     * Returns a task that saves every image to a path or URL, like {@link #save(Path, String, int)}.
+     * Returns a task that saves every image to a path or URL, like {@link #saving(Path, String, int)}.
      *
      * @return a lazy task that produces the location, size and SHA-256 hash of each written file, in the order of
      *     {@link #names()}
      */
-    public Task<List<Processed<Saved>>> save(String folder, String ending, int quality) {
+    public Task<List<Processed<Saved>>> saving(String folder, String ending, int quality) {
         OutputFiles.requireFormat(ending, quality);
         List<String> targets = OutputFiles.of(names(), folder, ending);
         OutputFiles.requireApart(
@@ -207,7 +207,7 @@ public final class ImageBag {
      * Returns a task that collects the pixels of all processed images in memory.
      *
      * <p>All processed images must fit into memory together. For a large collection, resize the images first or use
-     * {@link #save(Path, String)}.
+     * {@link #saving(Path, String)}.
      *
      * @return a lazy task with one result per image in the order of {@link #names()}, in which skipped images have a
      *     null value
@@ -289,5 +289,23 @@ public final class ImageBag {
     @Override
     public String toString() {
         return "ImageBag[" + size() + (size() == 1 ? " image" : " images") + ", steps " + work.steps() + "]";
+    }
+
+    /**
+     * Same as {@link #saving(Path, String)}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
+    public Task<List<Processed<Saved>>> save(Path folder, String ending) {
+        return saving(folder, ending);
+    }
+
+    /**
+     * Same as {@link #saving(Path, String, int)}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
+    public Task<List<Processed<Saved>>> save(Path folder, String ending, int quality) {
+        return saving(folder, ending, quality);
     }
 }

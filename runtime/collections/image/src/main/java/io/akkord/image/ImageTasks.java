@@ -146,7 +146,7 @@ public final class ImageTasks {
         byte[] encoded =
                 picture.encode(FileNames.bare(target), ending.equals("jpg") ? "jpeg" : ending, place.quality());
         try {
-            return OutputFiles.write(target, encoded, overwrites, "save to another directory, or call overwriting()");
+            return OutputFiles.write(target, encoded, overwrites, "save to another directory, or call overwrite()");
         } catch (IOException e) {
             throw new ImageException("the file " + target + " cannot be written: " + e.getMessage(), e);
         }

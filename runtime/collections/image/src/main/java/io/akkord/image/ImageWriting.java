@@ -27,7 +27,7 @@ record ImageWriting(String folder, String ending, int quality, boolean overwrite
         String target = Storage.resolve(folder, OutputFiles.relativeStem(image.name()) + "." + ending);
         OutputFiles.requireApart(List.of(target), List.of(image.name()));
         byte[] encoded = image.encode(ending, quality);
-        String remedy = "if that is from an earlier run, call overwriting(), and if it is not meant for the image "
+        String remedy = "if that is from an earlier run, call overwrite(), and if it is not meant for the image "
                 + image.name() + ", " + NAME_ADVICE;
         return new Processed<>(image.name(), OutputFiles.write(target, encoded, overwrites, remedy), "");
     }

@@ -64,7 +64,7 @@ public final class Images {
     }
 
     /** Returns a copy whose writes replace existing files. */
-    public Images overwriting() {
+    public Images overwrite() {
         return new Images(session, leftOut, graph, true);
     }
 
@@ -143,7 +143,7 @@ public final class Images {
      *
      * <p>A file is named after its image, with the new extension. A relative name keeps its subdirectories, and the name of
      * a crop keeps its position. The write fails if two different images would get the same file. It also fails if a file
-     * exists with other content, unless you call {@link #overwriting}.
+     * exists with other content, unless you call {@link #overwrite}.
      *
      * @param folder the path or URL of the directory, which is created if necessary
      * @param ending the file extension that selects the format: {@code png}, {@code jpg}, {@code jpeg}, {@code tif},

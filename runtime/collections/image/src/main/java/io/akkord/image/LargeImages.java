@@ -33,7 +33,7 @@ import java.util.List;
  * <pre>{@code
  * Chunked scan = LargeImages.open(Path.of("scan.tif"), 2048);
  * Chunked smooth = LargeImages.apply(scan, new ImageStep.Grey(), new ImageStep.Blur(2));
- * akkord.compute(LargeImages.save(smooth, Path.of("smooth.tif")));
+ * akkord.compute(LargeImages.saving(smooth, Path.of("smooth.tif")));
  * }</pre>
  */
 public final class LargeImages {
@@ -69,7 +69,7 @@ public final class LargeImages {
      * Opens an image like {@link #open(Path, int)}, but as floats with the values of all its bits: from 0 to 65,535 for a
      * gray or RGB file with more than 8 bits per sample, and otherwise from 0 to 255.
      *
-     * <p>Use the operations of arrays on the result. To pass it to {@link #apply} or {@link #save(Chunked, Path)}, first
+     * <p>Use the operations of arrays on the result. To pass it to {@link #apply} or {@link #saving(Chunked, Path)}, first
      * scale it to ints from 0 to 255.
      */
     public static Chunked openFullDepth(Path file, int side) {
@@ -141,28 +141,28 @@ public final class LargeImages {
      * to the range 0 to 255.
      *
      * <p>Separate tasks write the tiles next to the file, and a final task assembles them one at a time. All workers
-     * must therefore share the directory. The task fails if the file exists. Use {@link #replace} to overwrite it.
+     * must therefore share the directory. The task fails if the file exists. Use {@link #replacing} to overwrite it.
      *
      * @throws IllegalArgumentException if the array is not an image or exceeds the TIFF limit of 4 GiB
      */
-    public static Task<String> save(Chunked image, Path file) {
-        return save(image, file.toAbsolutePath().toString());
+    public static Task<String> saving(Chunked image, Path file) {
+        return saving(image, file.toAbsolutePath().toString());
     }
 
     /**
-     * Returns a task that writes a TIFF file to a path or URL, like {@link #save(Chunked, Path)}. For a URL, the final
+     * Returns a task that writes a TIFF file to a path or URL, like {@link #saving(Chunked, Path)}. For a URL, the final
      * task needs enough scratch space for the entire file.
      */
-    public static Task<String> save(Chunked image, String url) {
-        return save(image, url, false);
+    public static Task<String> saving(Chunked image, String url) {
+        return saving(image, url, false);
     }
 
-    /** Returns a task like {@link #save(Chunked, String)} that also overwrites an existing file. */
-    public static Task<String> replace(Chunked image, String url) {
-        return save(image, url, true);
+    /** Returns a task like {@link #saving(Chunked, String)} that also overwrites an existing file. */
+    public static Task<String> replacing(Chunked image, String url) {
+        return saving(image, url, true);
     }
 
-    private static Task<String> save(Chunked image, String url, boolean overwrites) {
+    private static Task<String> saving(Chunked image, String url, boolean overwrites) {
         requireImage(image);
         if (image.size() > TiffParts.MOST_BYTES) {
             throw new IllegalArgumentException("the image has " + image.size()
@@ -218,5 +218,14 @@ public final class LargeImages {
         }
         return image.mapOverlap(
                 operation, DType.INT, image.rank() == 2 ? new int[] {reach, reach} : new int[] {reach, reach, 0});
+    }
+
+    /**
+     * Same as {@link #saving(Chunked, Path)}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
+    public static Task<String> save(Chunked image, Path file) {
+        return saving(image, file);
     }
 }

@@ -26,7 +26,7 @@ import javax.imageio.stream.ImageOutputStream;
 
 /**
  * Describes a TIFF file that is written tile by tile. This record is public only so that workers can call its methods;
- * applications use {@link LargeImages#save}.
+ * applications use {@link LargeImages#saving}.
  *
  * @param file the absolute path or URL, which all workers must share
  * @param width the image width in pixels
@@ -46,7 +46,7 @@ public record TiffParts(String file, int width, int height, int channels) {
 
     private ImageException taken() {
         return new ImageException(
-                "the image " + FileNames.bare(file) + " exists; choose another name, or use LargeImages.replace");
+                "the image " + FileNames.bare(file) + " exists; choose another name, or use LargeImages.replacing");
     }
 
     int columns() {

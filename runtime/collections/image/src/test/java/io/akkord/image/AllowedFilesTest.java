@@ -39,7 +39,7 @@ class AllowedFilesTest {
                 () -> assertRefused(() -> Images.in(session).list(folder + "/links")));
         onWorker(List.of(folder + "/in"), () -> {
             assertThat(session.compute(images.rasters())).hasSize(1);
-            assertRefused(() -> session.compute(images.save(folder.resolve("out"), "png")));
+            assertRefused(() -> session.compute(images.saving(folder.resolve("out"), "png")));
         });
     }
 

@@ -59,7 +59,7 @@ class ImageBagTest {
 
         List<Processed<Saved>> saved = session.compute(Images.files(folder.toString())
                 .with(new ImageStep.Grey(), new ImageStep.Canny(50, 150), new ImageStep.Resize(20, 10, Filter.AREA))
-                .save(folder.resolve("out"), "png"));
+                .saving(folder.resolve("out"), "png"));
 
         assertThat(saved)
                 .extracting(Processed::name)
@@ -84,7 +84,7 @@ class ImageBagTest {
         write("y/a.png", TestImages.of(9, 9, 1, 1));
         write("y/z/b.png", TestImages.of(9, 9, 1, 1));
         List<Processed<Saved>> saved =
-                session.compute(Images.files(folder + "/**/a.png").save(folder.resolve("out"), "bmp"));
+                session.compute(Images.files(folder + "/**/a.png").saving(folder.resolve("out"), "bmp"));
         assertThat(saved)
                 .extracting(each -> Path.of(each.value().file()).getFileName().toString())
                 .containsExactly("a.bmp", "a-2.bmp");
@@ -145,11 +145,11 @@ class ImageBagTest {
         write("a.bmp", TestImages.of(8, 6, 3, 1));
         write("a.jpg", TestImages.of(8, 6, 3, 2));
         ImageBag images = Images.files(folder.toString());
-        assertThatThrownBy(() -> images.save(folder, "jpg"))
+        assertThatThrownBy(() -> images.saving(folder, "jpg"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("a.jpg")
                 .hasMessageContaining("another directory");
-        assertThat(session.compute(images.save(folder, "png"))).hasSize(2);
+        assertThat(session.compute(images.saving(folder, "png"))).hasSize(2);
     }
 
     @Test
@@ -162,13 +162,13 @@ class ImageBagTest {
 
         for (ImageBag images : List.of(files, rasters)) {
             int width = Image.read(file).width();
-            assertThatThrownBy(() -> session.compute(images.save(folder.resolve("archive"), "png")))
+            assertThatThrownBy(() -> session.compute(images.saving(folder.resolve("archive"), "png")))
                     .hasMessageContainingAll("a.png exists", "overwriting()");
             assertThat(Image.read(file).width()).isEqualTo(width);
-            session.compute(images.overwriting().save(folder.resolve("archive"), "png"));
+            session.compute(images.overwrite().saving(folder.resolve("archive"), "png"));
             assertThat(Image.read(file).width()).isNotEqualTo(width);
             // A task that runs again finds its own file.
-            session.compute(images.save(folder.resolve("archive"), "png"));
+            session.compute(images.saving(folder.resolve("archive"), "png"));
         }
         Image other = Image.of("", Raster.black(5, 5, 3));
         assertThatThrownBy(() -> other.write(file)).hasMessageContainingAll("a.png exists", "replace");
@@ -182,10 +182,10 @@ class ImageBagTest {
         Path archive = folder.resolve("archive");
         Session earlier = new Version4Session();
 
-        earlier.compute(Images.files(folder + "/card").save(archive, "png"));
+        earlier.compute(Images.files(folder + "/card").saving(archive, "png"));
         assertThat(Image.read(archive + "/a.png").width()).isEqualTo(8);
         earlier.compute(
-                Images.of(Map.of("a", Task.literal(Raster.black(4, 4, 3)))).save(archive, "png"));
+                Images.of(Map.of("a", Task.literal(Raster.black(4, 4, 3)))).saving(archive, "png"));
         assertThat(Image.read(archive + "/a.png").width()).isEqualTo(4);
     }
 
@@ -194,7 +194,7 @@ class ImageBagTest {
         write("photos/a.png", TestImages.of(8, 6, 3, 1));
         Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("photos"));
         ImageBag images = Images.files(folder + "/photos");
-        assertThatThrownBy(() -> images.save(link, "png")).hasMessageContaining("another directory");
+        assertThatThrownBy(() -> images.saving(link, "png")).hasMessageContaining("another directory");
     }
 
     @Test

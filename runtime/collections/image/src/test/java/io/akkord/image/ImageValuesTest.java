@@ -158,10 +158,10 @@ class ImageValuesTest {
         assertThat(Path.of(out, "b", "1.png")).exists();
         assertThatThrownBy(() -> images.write(photos, out + "2", "png"))
                 .hasMessageContaining("exists with other content");
-        assertThatThrownBy(() -> images.overwriting().write(photos, out + "3", "png"))
+        assertThatThrownBy(() -> images.overwrite().write(photos, out + "3", "png"))
                 .hasMessageContaining("were both written to");
         for (Bag<Image> own : List.of(relative, relative.repartition(2), images.read(Images.files(root + "/a")))) {
-            assertThatThrownBy(() -> images.overwriting().write(own, root, "png"))
+            assertThatThrownBy(() -> images.overwrite().write(own, root, "png"))
                     .hasMessageContaining("could be overwritten while it is read");
         }
         assertThat(images.write(relative, root, "bmp")).hasSize(2);

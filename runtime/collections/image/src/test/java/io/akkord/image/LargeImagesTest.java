@@ -156,7 +156,7 @@ class LargeImagesTest {
         }
         Path stored = folder.resolve("stored-" + channels);
         try (InlineSession session = new InlineSession()) {
-            session.compute(ZarrArrays.save(LargeImages.open(write(image, "tiff", 16), 40), stored, 3));
+            session.compute(ZarrArrays.saving(LargeImages.open(write(image, "tiff", 16), 40), stored, 3));
         }
         assertThat(compute(ZarrArrays.open(stored))).isEqualTo(block(raster));
     }
@@ -168,7 +168,7 @@ class LargeImagesTest {
         Path file = folder.resolve("made/large.tif");
         try (InlineSession session = new InlineSession()) {
             for (int time = 0; time < 2; time++) {
-                assertThat(session.compute(LargeImages.replace(cut(block(raster), 700), file.toString())))
+                assertThat(session.compute(LargeImages.replacing(cut(block(raster), 700), file.toString())))
                         .isEqualTo(file.toString());
             }
         }
@@ -216,10 +216,10 @@ class LargeImagesTest {
 
         Session session = new InlineSession();
         Chunked small = Create.full(Chunks.regular(new long[] {4, 4}, 4), DType.INT, 7);
-        assertThatThrownBy(() -> session.compute(LargeImages.save(small, file)))
-                .hasMessageContaining("LargeImages.replace");
+        assertThatThrownBy(() -> session.compute(LargeImages.saving(small, file)))
+                .hasMessageContaining("LargeImages.replacing");
         assertThat(LargeImages.open(file, 64).shape()).containsExactly(10, 2048);
-        session.compute(LargeImages.replace(small, file.toString()));
+        session.compute(LargeImages.replacing(small, file.toString()));
         assertThat(LargeImages.open(file, 64).shape()).containsExactly(4, 4);
     }
 
@@ -228,7 +228,7 @@ class LargeImagesTest {
         Path file = folder.resolve("scan.tif");
         Session earlier = new Version4Session();
         for (int side : new int[] {4, 6}) {
-            earlier.compute(LargeImages.save(
+            earlier.compute(LargeImages.saving(
                     Create.full(Chunks.regular(new long[] {side, side}, side), DType.INT, 7), file));
         }
 
@@ -250,7 +250,7 @@ class LargeImagesTest {
     @Test
     void whatDoesNotFitIntoATiffIsRefused() {
         Chunked image = Create.full(Chunks.regular(new long[] {70_000, 70_000}, 10_000), DType.INT, 7);
-        assertThatThrownBy(() -> LargeImages.save(image, folder.resolve("a.tif")))
+        assertThatThrownBy(() -> LargeImages.saving(image, folder.resolve("a.tif")))
                 .hasMessageContaining("room for 4 GiB");
     }
 

@@ -197,7 +197,7 @@ class DatasetsTest {
         create.run();
         assertThat(Warnings.during(create::run)).isEmpty();
 
-        arrays.overwriting().writeZarr(Create.ones(4, 2).plus(1), folder.toString());
+        arrays.overwrite().writeZarr(Create.ones(4, 2).plus(1), folder.toString());
 
         assertThat(Warnings.during(create::run)).contains("have changed");
     }

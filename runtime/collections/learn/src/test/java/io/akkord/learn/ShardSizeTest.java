@@ -9,7 +9,6 @@ import io.akkord.learn.tree.Boosting;
 import io.akkord.learn.tree.Forest;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("deprecation") // the deprecated names must keep working
 class ShardSizeTest {
 
     private static final long BYTES = 1 << 20;
@@ -22,11 +21,9 @@ class ShardSizeTest {
                 .isNotEqualTo(boosting);
         Forest forest = Forest.ofTrees(3);
         assertThat(forest.withShardBytes(BYTES))
-                .isEqualTo(forest.withPileBytes(BYTES))
                 .isNotEqualTo(forest);
         LinearSvm svm = LinearSvm.ofCost(1);
         assertThat(svm.withShardBytes(BYTES))
-                .isEqualTo(svm.withPileBytes(BYTES))
                 .isNotEqualTo(svm);
         LogisticRegression logistic = LogisticRegression.ofCost(1);
         assertThat(logistic.withShardBytes(BYTES))

@@ -65,11 +65,10 @@ public final class StreamOptions {
     }
 
     /**
-     * Sets the parallelism.
+     * Same as {@link #withParallelism}. Code that is stored with graphs links to this name.
      *
-     * @deprecated Use {@link #withParallelism}, which is equivalent.
+     * @hidden
      */
-    @Deprecated(since = "0.4")
     public StreamOptions withLanes(int lanes) {
         return withParallelism(lanes);
     }
@@ -105,16 +104,6 @@ public final class StreamOptions {
      */
     public StreamOptions withMaxOutOfOrderness(Duration allowed) {
         return with(draft -> draft.latenessMillis = Millis.of("the maximum out-of-orderness", allowed, 0));
-    }
-
-    /**
-     * Sets the maximum out-of-orderness.
-     *
-     * @deprecated Use {@link #withMaxOutOfOrderness}, which is equivalent.
-     */
-    @Deprecated(since = "0.4")
-    public StreamOptions withLateness(Duration allowed) {
-        return withMaxOutOfOrderness(allowed);
     }
 
     /**
@@ -158,16 +147,6 @@ public final class StreamOptions {
      */
     public StreamOptions withMaxClockSkew(Duration most) {
         return with(draft -> draft.aheadMillis = Millis.of("the maximum clock skew", most, 0));
-    }
-
-    /**
-     * Sets the maximum clock skew.
-     *
-     * @deprecated Use {@link #withMaxClockSkew}, which is equivalent.
-     */
-    @Deprecated(since = "0.4")
-    public StreamOptions withAhead(Duration most) {
-        return withMaxClockSkew(most);
     }
 
     /**
@@ -283,11 +262,10 @@ public final class StreamOptions {
     }
 
     /**
-     * Sets the dead letter sink.
+     * Same as {@link #withDeadLetterSink}. Code that is stored with graphs links to this name.
      *
-     * @deprecated Use {@link #withDeadLetterSink}, which is equivalent.
+     * @hidden
      */
-    @Deprecated(since = "0.4")
     public StreamOptions settingAside(Sink<? super SetAside> sink) {
         return withDeadLetterSink(sink);
     }

@@ -28,11 +28,10 @@ class StreamOptionsTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // the deprecated names must keep working
     void theEarlierNamesMeanTheSame() {
         StreamOptions earlier = DEFAULT.withLanes(7)
-                .withLateness(Duration.ofSeconds(2))
-                .withAhead(Duration.ofSeconds(3))
+                .withMaxOutOfOrderness(Duration.ofSeconds(2))
+                .withMaxClockSkew(Duration.ofSeconds(3))
                 .settingAside(SINK);
         assertThat(earlier.rules()).isEqualTo(rules);
     }

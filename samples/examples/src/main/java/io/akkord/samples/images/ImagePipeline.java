@@ -39,7 +39,7 @@ public final class ImagePipeline {
 
     /** One graph over all inputs; damaged ones are reported, and the others go on. */
     public static Task<List<Processed<Saved>>> graph(ImageBag inputs, Path out) {
-        return inputs.onDamage(OnDamage.SKIP).with(STEPS).save(out, "jpg");
+        return inputs.onDamage(OnDamage.SKIP).with(STEPS).saving(out, "jpg");
     }
 
     /** The first {@code count} of the photographs that come with the samples. */

@@ -52,7 +52,7 @@ record LargeImage(int side, int chunk) {
 
     /** Computes the filtered image into a folder. */
     void store(Session session, Path folder) {
-        session.compute(ZarrArrays.save(LargeImages.apply(picture(), STEPS), folder, 3));
+        session.compute(ZarrArrays.saving(LargeImages.apply(picture(), STEPS), folder, 3));
     }
 
     /** Parts of the stored image that differ from what the filters make of the same parts with much around them. */

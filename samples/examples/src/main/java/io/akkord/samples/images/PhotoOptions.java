@@ -41,7 +41,7 @@ public final class PhotoOptions {
             return folder;
         }
         Path generated = run.path().resolve("inputs");
-        session.compute(ImagePipeline.photographs(images).save(generated, "jpg", QUALITY));
+        session.compute(ImagePipeline.photographs(images).saving(generated, "jpg", QUALITY));
         return generated;
     }
 }

@@ -120,8 +120,8 @@ public final class CollectionsTour {
 
     private static Object images(Session session) {
         Task<Raster> black = Task.literal(Raster.black(32, 24, 3));
-        session.compute(Images.of(Map.of("dusk", black, "Dusk", black)).save(Path.of("album", "night"), "png"));
-        return session.compute(Images.files("album/**/*.png").save(Path.of("copies"), "jpg"))
+        session.compute(Images.of(Map.of("dusk", black, "Dusk", black)).saving(Path.of("album", "night"), "png"));
+        return session.compute(Images.files("album/**/*.png").saving(Path.of("copies"), "jpg"))
                 .size();
     }
 

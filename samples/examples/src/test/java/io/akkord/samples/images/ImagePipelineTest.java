@@ -116,7 +116,7 @@ class ImagePipelineTest {
 
     private static void inlineAs(String ending, Path into) {
         try (Session akkord = new InlineSession()) {
-            akkord.compute(ImagePipeline.photographs(2).save(into, ending));
+            akkord.compute(ImagePipeline.photographs(2).saving(into, ending));
         }
     }
 

@@ -54,11 +54,10 @@ public sealed interface Feature {
         public static final Hog DEFAULT = new Hog(8, 2, 9);
 
         /**
-         * The default parameters.
+         * Same as {@link #DEFAULT}. Code that is stored with graphs links to this name.
          *
-         * @deprecated Use {@link #DEFAULT}, which is equivalent.
+         * @hidden
          */
-        @Deprecated(since = "0.4")
         public static final Hog USUAL = DEFAULT;
 
         /** Creates a descriptor, requiring all parameters to be positive. */

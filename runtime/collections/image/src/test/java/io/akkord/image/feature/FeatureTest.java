@@ -91,7 +91,6 @@ class FeatureTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // the deprecated names must keep working
     void theDefaultHogKeepsItsEarlierName() {
         assertThat(Feature.Hog.DEFAULT).isEqualTo(new Feature.Hog(8, 2, 9)).isSameAs(Feature.Hog.USUAL);
     }

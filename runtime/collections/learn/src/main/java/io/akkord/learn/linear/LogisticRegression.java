@@ -105,11 +105,10 @@ public record LogisticRegression(
     }
 
     /**
-     * Returns a copy with the given shard size.
+     * Same as {@link #withShardBytes}. Code that is stored with graphs links to this name.
      *
-     * @deprecated Use {@link #withShardBytes}, which is equivalent.
+     * @hidden
      */
-    @Deprecated(since = "0.4")
     public LogisticRegression withPileBytes(long bytes) {
         return withShardBytes(bytes);
     }

@@ -78,16 +78,6 @@ public record LinearSvm(
         return new LinearSvm(cost, epsilon, bytes, seed, DatasetShards.UNSET_BYTES.explicit(bytes));
     }
 
-    /**
-     * Returns a copy with the given shard size.
-     *
-     * @deprecated Use {@link #withShardBytes}, which is equivalent.
-     */
-    @Deprecated(since = "0.4")
-    public LinearSvm withPileBytes(long bytes) {
-        return withShardBytes(bytes);
-    }
-
     /** Returns a copy with the given seed. The seed affects only trainings that release 0.2 started. */
     public LinearSvm withSeed(long value) {
         return new LinearSvm(cost, epsilon, pileBytes, value, explicitShardBytes);

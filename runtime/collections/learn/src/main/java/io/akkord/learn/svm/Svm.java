@@ -143,11 +143,10 @@ public record Svm(
     }
 
     /**
-     * Returns a copy with the given shard size.
+     * Same as {@link #withShardRows}. Code that is stored with graphs links to this name.
      *
-     * @deprecated Use {@link #withShardRows}, which is equivalent.
+     * @hidden
      */
-    @Deprecated(since = "0.4")
     public Svm withPileRows(int rows) {
         return withShardRows(rows);
     }

@@ -147,16 +147,6 @@ public record Forest(
         return new Forest(trees, growth, bytes, seed, leaves, DatasetShards.UNSET_BYTES.explicit(bytes));
     }
 
-    /**
-     * Returns a copy with the given shard size.
-     *
-     * @deprecated Use {@link #withShardBytes}, which is equivalent.
-     */
-    @Deprecated(since = "0.4")
-    public Forest withPileBytes(long bytes) {
-        return withShardBytes(bytes);
-    }
-
     /** Returns a copy with the given random seed ({@code random_state} in scikit-learn). The default is 0. */
     public Forest withSeed(long value) {
         return new Forest(trees, growth, pileBytes, value, leaves, explicitShardBytes);

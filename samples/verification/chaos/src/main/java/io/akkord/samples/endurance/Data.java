@@ -80,7 +80,7 @@ final class Data implements AutoCloseable {
         try (Session inline = Akkord.inline()) {
             inline.compute(ImagePipeline.photographs(ALBUMS * PHOTOS_PER_ALBUM)
                     .with(new ImageStep.Resize(PHOTO_SIDE, PHOTO_SIDE, ImageStep.Filter.LINEAR))
-                    .save(folder, "png"));
+                    .saving(folder, "png"));
         }
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(Path::toString)

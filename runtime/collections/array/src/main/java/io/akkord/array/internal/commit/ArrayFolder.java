@@ -131,7 +131,7 @@ public record ArrayFolder(Storage storage, Location location, Format format) {
                 null,
                 null,
                 "an array exists there already; save to another directory, or overwrite it with"
-                        + " ChunkedArrays.overwriting(), ZarrArrays.replace or NumpyFiles.replaceStack");
+                        + " ChunkedArrays.overwrite(), ZarrArrays.replacing or NumpyFiles.replacingStack");
     }
 
     /** Lets a later write take the place of one that puts its chunks in place at once, and then fails. */

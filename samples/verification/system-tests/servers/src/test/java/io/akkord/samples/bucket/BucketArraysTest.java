@@ -68,16 +68,16 @@ class BucketArraysTest {
         Block block = numbers(7, 5);
         String url = bucket + "/my array";
 
-        assertThat(session.compute(ZarrArrays.save(chunked(block, 4, 3), url, version)))
+        assertThat(session.compute(ZarrArrays.saving(chunked(block, 4, 3), url, version)))
                 .isEqualTo(url);
-        session.compute(ZarrArrays.save(chunked(block, 4, 3), directory.toUri().toString(), version));
+        session.compute(ZarrArrays.saving(chunked(block, 4, 3), directory.toUri().toString(), version));
 
         assertThat(ZarrArrays.open(url).compute(session)).isEqualTo(block);
         assertThat(STORAGE.files(url, 4))
                 .hasSize(5)
                 .allSatisfy(file -> assertThat(directory.resolve(file.url().substring(url.length() + 1)))
                         .hasBinaryContent(STORAGE.read(file, 0, 1000)));
-        assertThatThrownBy(() -> ZarrArrays.save(ZarrArrays.open(url), url + "/", version))
+        assertThatThrownBy(() -> ZarrArrays.saving(ZarrArrays.open(url), url + "/", version))
                 .hasMessageContaining("would destroy");
     }
 
@@ -93,7 +93,7 @@ class BucketArraysTest {
         arrays.writeZarr(chunked(numbers(3, 2), 2, 2), url);
         assertThatThrownBy(() -> arrays.writeZarr(Create.arange(2), url)).hasMessageContaining("overwriting()");
         assertThat(arrays.compute(arrays.zarr(url))).isEqualTo(numbers(3, 2));
-        arrays.overwriting().writeZarr(Create.arange(2), url);
+        arrays.overwrite().writeZarr(Create.arange(2), url);
 
         assertThat(arrays.compute(arrays.zarr(url)).longs()).containsExactly(0, 1);
         assertThat(STORAGE.files(url, 9)).hasSize(2);
@@ -121,16 +121,16 @@ class BucketArraysTest {
     void aStackReplacesALongerOneAndItsFilesAreReadInAnyChunks() throws IOException {
         String url = bucket + "/stack";
         Block block = numbers(400, 300);
-        session.compute(Task.gather(NumpyFiles.saveStack(chunked(numbers(3, 2), 1, 2), url)));
+        session.compute(Task.gather(NumpyFiles.savingStack(chunked(numbers(3, 2), 1, 2), url)));
         assertThat(NumpyFiles.openStack(url).compute(session)).isEqualTo(numbers(3, 2));
 
-        session.compute(Task.gather(NumpyFiles.replaceStack(chunked(block, 400, 300), url)));
+        session.compute(Task.gather(NumpyFiles.replacingStack(chunked(block, 400, 300), url)));
 
         assertThat(STORAGE.names(url)).containsExactly("0.npy");
         assertThat(NumpyFiles.open(url + "/0.npy", Chunks.regular(new long[] {400, 300}, 250, 110))
                         .compute(session))
                 .isEqualTo(block);
-        assertThatThrownBy(() -> NumpyFiles.saveStack(NumpyFiles.openStack(url), url))
+        assertThatThrownBy(() -> NumpyFiles.savingStack(NumpyFiles.openStack(url), url))
                 .hasMessageContaining("would destroy");
     }
 
@@ -138,7 +138,7 @@ class BucketArraysTest {
     void anArchiveIsReadAndWhatIsMissingOrCutShortIsNamed() throws IOException {
         STORAGE.write(bucket + "/a.npz", Storage.Content.of(OF_PYTHON.resolve("streamed.npz")));
         String whole = session.compute(
-                NumpyFiles.saveStack(chunked(numbers(9, 9), 9, 9), bucket).get(0));
+                NumpyFiles.savingStack(chunked(numbers(9, 9), 9, 9), bucket).get(0));
         STORAGE.write(bucket + "/cut.npy", Storage.Content.of(STORAGE.read(STORAGE.stat(whole), 0, 200)));
 
         assertThat(NumpyFiles.openArchive(bucket + "/a.npz", "x")
@@ -156,12 +156,12 @@ class BucketArraysTest {
         try (Session worker = Akkord.local(LocalOptions.DEFAULT
                 .withDirectory(directory.resolve("node"))
                 .withSetting("akkord.files.allow", List.of(bucket + "/open", directory + "/local")))) {
-            worker.compute(ZarrArrays.save(array, directory.resolve("local"), 3));
-            worker.compute(ZarrArrays.save(ZarrArrays.open(directory.resolve("local")), bucket + "/open/a", 3));
+            worker.compute(ZarrArrays.saving(array, directory.resolve("local"), 3));
+            worker.compute(ZarrArrays.saving(ZarrArrays.open(directory.resolve("local")), bucket + "/open/a", 3));
 
-            assertThatThrownBy(() -> worker.compute(ZarrArrays.save(array, bucket + "/closed", 3)))
+            assertThatThrownBy(() -> worker.compute(ZarrArrays.saving(array, bucket + "/closed", 3)))
                     .hasMessageContaining("akkord.files.allow");
-            assertThatThrownBy(() -> worker.compute(ZarrArrays.save(array, directory.resolve("closed"), 3)))
+            assertThatThrownBy(() -> worker.compute(ZarrArrays.saving(array, directory.resolve("closed"), 3)))
                     .hasMessageContaining("akkord.files.allow");
         }
     }

@@ -106,13 +106,13 @@ class BucketImagesTest {
         STORAGE.write(bucket + "/in/c.png", Storage.Content.of(new byte[9]));
         ImageBag images = Images.files(bucket + "/in").onDamage(OnDamage.SKIP);
 
-        assertThat(session.compute(images.save(bucket + "/out", "bmp")))
+        assertThat(session.compute(images.saving(bucket + "/out", "bmp")))
                 .map(Processed::isDamaged)
                 .containsExactly(false, false, true);
 
         assertThat(STORAGE.names(bucket + "/out")).containsExactly("a.bmp", "b.bmp");
         assertThat(get("out/b.bmp").getRGB(2, 1)).isEqualTo(0xff123456);
-        assertThatThrownBy(() -> images.save(bucket + "/in/", "png")).hasMessageContaining("overwritten");
+        assertThatThrownBy(() -> images.saving(bucket + "/in/", "png")).hasMessageContaining("overwritten");
     }
 
     @Test
@@ -199,7 +199,7 @@ class BucketImagesTest {
     void anImageThatAWorkerMayNotReadIsNotSkippedAsDamaged() throws IOException {
         put("a.png");
         ImageBag images = Images.files(bucket).onDamage(OnDamage.SKIP);
-        String local = session.compute(images.save(directory.resolve("in"), "png"))
+        String local = session.compute(images.saving(directory.resolve("in"), "png"))
                 .get(0)
                 .value()
                 .file();
@@ -219,7 +219,7 @@ class BucketImagesTest {
         Block samples = Block.of(new Random(1).ints(1100 * 40, 0, 256).toArray(), 1100, 40);
         Chunked image = Create.of(samples, Chunks.regular(new long[] {1100, 40}, 500, 40));
 
-        String url = session.compute(LargeImages.save(image, bucket + "/scan.tif"));
+        String url = session.compute(LargeImages.saving(image, bucket + "/scan.tif"));
 
         assertThat(STORAGE.names(bucket)).containsExactly("scan.tif");
         assertThat(get("scan.tif").getRaster().getSample(39, 1099, 0)).isEqualTo(samples.ints()[1100 * 40 - 1]);

@@ -29,7 +29,7 @@ public class Program {
 
             akkord.compute(Images.of(Map.of("night", Task.literal(Raster.black(64, 48, 3))))
                     .with(new ImageStep.Grey())
-                    .save(Path.of("album"), "png"));
+                    .saving(Path.of("album"), "png"));
             System.out.println("image saved: " + Files.exists(Path.of("album/night.png")));
 
             double[][] points = new double[200][];
