@@ -1355,7 +1355,7 @@
                       -Xep:EnumOrdinal:OFF
                       -Xep:IfChainToSwitch:OFF
                       -Xep:ImmutableEnumChecker:OFF
-                      -Xep:InlineFormatString:OFF
+                      -Xep:InlineFormatString:OFF -Xep:InvalidBlockTag:OFF
                       -Xep:MissingSummary:OFF
                       -Xep:MixedMutabilityReturnType:OFF
                       -Xep:StringSplitter:OFF

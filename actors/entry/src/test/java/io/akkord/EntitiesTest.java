@@ -4,19 +4,19 @@ import static io.akkord.LedgerSteps.signal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import java.util.List;
-import io.akkord.api.GraphRejectedException;
-import io.akkord.api.Operation1;
 import io.akkord.api.Entity;
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.Operation1;
 import io.akkord.api.Results;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 /** Entities, and the values that tasks expose, inline and with a journal. */
@@ -72,7 +72,8 @@ class EntitiesTest extends OnOneSlot {
                     () -> account.callOnce("argument", Account::balance),
                     () -> account.callOnce("captured", booking(20)),
                     () -> account.callOnce("constant", each -> each.book(2)));
-            assertThat(others).allSatisfy(other -> assertThatThrownBy(other)
+            assertThat(others)
+                    .allSatisfy(other -> assertThatThrownBy(other)
                             .isInstanceOf(GraphRejectedException.class)
                             .hasMessageContaining("give each call its own key"));
             assertThat(account.callOnce("captured", booking(10))).isEqualTo(110);

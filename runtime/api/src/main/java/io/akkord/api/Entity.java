@@ -1,12 +1,12 @@
 package io.akkord.api;
 
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import io.akkord.api.internal.RuntimeSession;
-import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.CallDigest;
 import io.akkord.api.internal.GeneratedKeys;
+import io.akkord.api.internal.Recorded;
+import io.akkord.api.internal.RuntimeSession;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Represents a durable object that any client or task can call by name. Its methods run on the workers one at a time,
@@ -129,7 +129,9 @@ public final class Entity<S> {
         CallDigest digest = new CallDigest(Recorded.value(
                 "a call of " + id, () -> RuntimeSession.of(session).digest(method, arguments)));
         Object result = send(
-                key, method, Stream.concat(arguments.stream(), Stream.of(digest)).toList());
+                key,
+                method,
+                Stream.concat(arguments.stream(), Stream.of(digest)).toList());
         if (!CallDigest.ofResult(result).orElse(digest).equals(digest)) {
             throw new GraphRejectedException("the idempotency key \"" + key + "\" of " + id
                     + " belongs to a call with another method or other arguments, so this call was not run;"

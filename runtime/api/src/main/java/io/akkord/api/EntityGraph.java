@@ -1,9 +1,9 @@
 package io.akkord.api;
 
-import java.util.Optional;
 import io.akkord.api.internal.CallDigest;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Defines the graph of an {@link Entity}: a loop that receives a call as a signal, runs the call, and waits for the

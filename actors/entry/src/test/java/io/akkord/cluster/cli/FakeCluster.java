@@ -1,20 +1,18 @@
 package io.akkord.cluster.cli;
 
-import java.util.function.Function;
-import java.time.Instant;
-import io.akkord.api.Coordination;
-import io.akkord.api.Schedule;
-import io.akkord.api.GraphFilter;
 import io.akkord.actors.client.ClusterAdmin;
 import io.akkord.actors.operator.LiveTasks;
 import io.akkord.actors.operator.OperatorChannel;
+import io.akkord.api.Coordination;
 import io.akkord.api.Graph;
+import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskStatus;
@@ -26,6 +24,7 @@ import io.akkord.core.protocol.ClientReply;
 import io.akkord.persistence.store.IndexUnusableException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -36,6 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A cluster whose graphs are what a test says. */
 final class FakeCluster implements ClusterAccess, Session {

@@ -1,14 +1,14 @@
 package io.akkord.cluster.node;
 
-import java.util.List;
-import io.akkord.api.Operation;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
+import io.akkord.api.Operation;
 import io.akkord.api.Session;
 import io.akkord.api.Sharing;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ApplicationTransaction;
 import io.akkord.api.internal.RuntimeSession;
+import java.util.List;
 
 /** A session that stands for another one. */
 public interface ForwardingSession extends Session, RuntimeSession {

@@ -3,9 +3,6 @@ package io.akkord.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.api.GraphRejectedException;
-import io.akkord.api.Results;
-import io.akkord.api.OpenGraph;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -14,7 +11,10 @@ import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
+import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.OpenGraph;
+import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Stateful;
 import io.akkord.api.Task;
@@ -104,7 +104,11 @@ class UnfinishedGraphsTest {
 
     private void leaveOneTicket() {
         try (AkkordNode node = program("on")) {
-            assertThat(desk(node).stateful("tickets", Tickets::new).call(Tickets::next).await()).isEqualTo(1);
+            assertThat(desk(node)
+                            .stateful("tickets", Tickets::new)
+                            .call(Tickets::next)
+                            .await())
+                    .isEqualTo(1);
         }
     }
 
@@ -120,7 +124,8 @@ class UnfinishedGraphsTest {
 
             GraphHandle<?> old = node.akkord().attach("desk");
             Results.await(old.cancel("replaced"));
-            Stateful<Tickets> tickets = node.akkord().open().statefulOf("tickets", Stateful.lastState(old, "tickets", Tickets.class));
+            Stateful<Tickets> tickets =
+                    node.akkord().open().statefulOf("tickets", Stateful.lastState(old, "tickets", Tickets.class));
             assertThat(tickets.call(Tickets::next).await()).isEqualTo(2);
         }
     }
@@ -140,7 +145,8 @@ class UnfinishedGraphsTest {
         leaveOneTicket();
         try (AkkordNode node = program("on")) {
             Stateful<Tickets> tickets = desk(node).replayingCalls().stateful("tickets", Tickets::new);
-            assertThatThrownBy(() -> tickets.call(each -> each.next() + 1).await()).isInstanceOf(GraphRejectedException.class);
+            assertThatThrownBy(() -> tickets.call(each -> each.next() + 1).await())
+                    .isInstanceOf(GraphRejectedException.class);
         }
     }
 
@@ -148,7 +154,8 @@ class UnfinishedGraphsTest {
     void anEntityTakesTheCallsOfEachProgram() {
         for (int start = 1; start <= 2; start++) {
             try (AkkordNode node = program("on")) {
-                assertThat(node.akkord().entity("desk", Tickets::new).call(Tickets::next)).isEqualTo(start);
+                assertThat(node.akkord().entity("desk", Tickets::new).call(Tickets::next))
+                        .isEqualTo(start);
             }
         }
     }

@@ -1,8 +1,8 @@
 package io.akkord.api.internal;
 
-import io.akkord.api.Operation;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
+import io.akkord.api.Operation;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Sharing;

@@ -182,7 +182,7 @@ class SavedOverTest {
                 () -> arrays.writeZarr(numbers(50), folder + "/zarr", 2),
                 () -> arrays.writeZarr(numbers(50), folder + "/days", 2),
                 () -> arrays.writeNpyStack(numbers(50), folder + "/stack"))) {
-            assertThatThrownBy(write::run).hasMessageContainingAll("exists there already", "overwriting()");
+            assertThatThrownBy(write::run).hasMessageContainingAll("exists there already", "overwrite()");
         }
         assertThatThrownBy(() -> arrays.writeNpyStack(numbers(50), folder.toString()))
                 .hasMessageContaining("1.npy, which is no part of a stack");

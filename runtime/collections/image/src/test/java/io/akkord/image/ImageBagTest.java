@@ -163,7 +163,7 @@ class ImageBagTest {
         for (ImageBag images : List.of(files, rasters)) {
             int width = Image.read(file).width();
             assertThatThrownBy(() -> session.compute(images.saving(folder.resolve("archive"), "png")))
-                    .hasMessageContainingAll("a.png exists", "overwriting()");
+                    .hasMessageContainingAll("a.png exists", "overwrite()");
             assertThat(Image.read(file).width()).isEqualTo(width);
             session.compute(images.overwrite().saving(folder.resolve("archive"), "png"));
             assertThat(Image.read(file).width()).isNotEqualTo(width);

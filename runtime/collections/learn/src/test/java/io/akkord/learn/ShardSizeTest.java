@@ -20,11 +20,9 @@ class ShardSizeTest {
                 .isEqualTo(boosting.withPileBytes(BYTES))
                 .isNotEqualTo(boosting);
         Forest forest = Forest.ofTrees(3);
-        assertThat(forest.withShardBytes(BYTES))
-                .isNotEqualTo(forest);
+        assertThat(forest.withShardBytes(BYTES)).isNotEqualTo(forest);
         LinearSvm svm = LinearSvm.ofCost(1);
-        assertThat(svm.withShardBytes(BYTES))
-                .isNotEqualTo(svm);
+        assertThat(svm.withShardBytes(BYTES)).isNotEqualTo(svm);
         LogisticRegression logistic = LogisticRegression.ofCost(1);
         assertThat(logistic.withShardBytes(BYTES))
                 .isEqualTo(logistic.withPileBytes(BYTES))

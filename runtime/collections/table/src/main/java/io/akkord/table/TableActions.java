@@ -94,7 +94,7 @@ public abstract sealed class TableActions permits Table {
     }
 
     /**
-     * Returns a table of the bad rows that {@link io.akkord.table.format.TextOptions#ignoreErrors} skips in this
+     * Returns a table of the bad rows that {@link io.akkord.table.format.TextOptions#withIgnoreErrors} skips in this
      * table's files. Blocks until the files are checked, unless an earlier action has checked them.
      *
      * <p>The columns are {@code scan_id}, {@code file_id}, {@code file}, {@code line}, {@code column_name},

@@ -289,7 +289,7 @@ public final class TableWriter {
 
     /** Writes the rows to a table of a database that needs no login. See {@link #jdbc(String, String, JdbcOptions)}. */
     public long jdbc(String url, String name) {
-        return jdbc(url, name, JdbcOptions.defaults());
+        return jdbc(url, name, JdbcOptions.DEFAULT);
     }
 
     /**

@@ -163,7 +163,7 @@ public final class Tables {
      * @see TableWriter#parquet
      */
     public Table parquet(String url) {
-        return parquet(url, ParquetOptions.defaults());
+        return parquet(url, ParquetOptions.DEFAULT);
     }
 
     /**
@@ -171,7 +171,7 @@ public final class Tables {
      *
      * @param url the path or URL of a file or directory, or a pattern with wildcards
      * @param options settings such as column casts and Hive partitioning, derived from
-     *     {@link ParquetOptions#defaults()}
+     *     {@link ParquetOptions#DEFAULT}
      */
     public Table parquet(String url, ParquetOptions options) {
         return from(ParquetSource.of(List.of(url), options));
@@ -191,19 +191,19 @@ public final class Tables {
      * @param url the path or URL of a file or directory, or a pattern with wildcards
      */
     public Table csv(String url) {
-        return csv(url, CsvOptions.defaults());
+        return csv(url, CsvOptions.DEFAULT);
     }
 
     /**
      * Reads CSV or TSV files like {@link #csv(String)}. The given options override automatic detection.
      *
      * <pre>{@code
-     * CsvOptions options = CsvOptions.defaults().delim(';').types(Map.of("zip", "VARCHAR"));
+     * CsvOptions options = CsvOptions.DEFAULT.withDelim(';').withTypes(Map.of("zip", "VARCHAR"));
      * Tables.in(akkord).csv("deliveries.csv", options).show();
      * }</pre>
      *
      * @param url the path or URL of a file or directory, or a pattern with wildcards
-     * @param options settings derived from {@link CsvOptions#defaults()}; unset properties are still detected
+     * @param options settings derived from {@link CsvOptions#DEFAULT}; unset properties are still detected
      */
     public Table csv(String url, CsvOptions options) {
         return from(CsvSource.of(List.of(url), options));
@@ -218,17 +218,17 @@ public final class Tables {
      * that is compressed or consists of one array is read by a single task.
      *
      * @param url the path or URL of a file or directory, or a pattern with wildcards
-     * @see io.akkord.table.format.TextOptions#sampleSize
+     * @see io.akkord.table.format.TextOptions#withSampleSize
      */
     public Table json(String url) {
-        return json(url, JsonOptions.defaults());
+        return json(url, JsonOptions.DEFAULT);
     }
 
     /**
      * Reads JSON files like {@link #json(String)}, with the given options.
      *
      * @param url the path or URL of a file or directory, or a pattern with wildcards
-     * @param options settings such as column types and the sample size, derived from {@link JsonOptions#defaults()}
+     * @param options settings such as column types and the sample size, derived from {@link JsonOptions#DEFAULT}
      */
     public Table json(String url, JsonOptions options) {
         return from(JsonSource.of(List.of(url), options));
@@ -245,7 +245,7 @@ public final class Tables {
      * @param url the path or URL of a file or directory, or a pattern with wildcards
      */
     public Table excel(String url) {
-        return excel(url, ExcelOptions.defaults());
+        return excel(url, ExcelOptions.DEFAULT);
     }
 
     /** Reads workbooks like {@link #excel(String)}, with options such as the sheet and the cell range. */
@@ -262,7 +262,7 @@ public final class Tables {
      * @param url the path or URL of a file or directory, or a pattern with wildcards
      */
     public Table avro(String url) {
-        return avro(url, AvroOptions.defaults());
+        return avro(url, AvroOptions.DEFAULT);
     }
 
     /** Reads Avro files like {@link #avro(String)}, with the given options. */
@@ -310,10 +310,10 @@ public final class Tables {
      *
      * @param url a JDBC URL without a password
      * @param query a query in the database's own SQL dialect
-     * @see JdbcOptions#splitBy
+     * @see JdbcOptions#withSplitBy
      */
     public Table jdbc(String url, String query) {
-        return jdbc(url, query, JdbcOptions.defaults());
+        return jdbc(url, query, JdbcOptions.DEFAULT);
     }
 
     /**

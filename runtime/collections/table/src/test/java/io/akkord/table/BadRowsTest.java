@@ -23,9 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BadRowsTest extends WithTables {
     private static final CsvOptions CSV =
-            CsvOptions.defaults().ignoreErrors(true).types(Map.of("n", "BIGINT"));
+            CsvOptions.DEFAULT.withIgnoreErrors(true).withTypes(Map.of("n", "BIGINT"));
     private static final JsonOptions JSON =
-            JsonOptions.defaults().storeRejects(true).types(Map.of("n", "BIGINT"));
+            JsonOptions.DEFAULT.withStoreRejects(true).withTypes(Map.of("n", "BIGINT"));
 
     private final List<String> told = new ArrayList<>();
     private final Tables telling = tables.onGuess(told::add);
@@ -72,7 +72,8 @@ class BadRowsTest extends WithTables {
                     }
                     String file = write("rows" + seed, String.join(random.nextBoolean() ? "\n" : "\r\n", rows));
                     Tables cut = telling.withPartitionBytes(60 + random.nextInt(300));
-                    Table table = isCsv ? cut.csv(file, CSV.maxLineSize(100)) : cut.json(file, JSON.maxLineSize(100));
+                    Table table =
+                            isCsv ? cut.csv(file, CSV.withMaxLineSize(100)) : cut.json(file, JSON.withMaxLineSize(100));
 
                     assertThat(table.rows())
                             .map(row -> row.values().get(0).toString())
@@ -128,22 +129,22 @@ class BadRowsTest extends WithTables {
             })
     void aBadValueDoesNotDecideTheNotationOfTheOthers(String type, String cells, String values) throws IOException {
         String file = write("a.csv", "k;n\n0;" + cells.replace("|", "\n0;"));
-        assertThat(lines(telling.csv(file, CSV.types(Map.of("n", type))).select("n")))
+        assertThat(lines(telling.csv(file, CSV.withTypes(Map.of("n", type))).select("n")))
                 .containsExactly(values.split("\\|"));
     }
 
     @Test
     void aNotationThatIsInDoubtIsAskedForAndNotSkipped() throws IOException {
         String mixed = write("a.csv", "n\n01/02/2024\n13/01/2024\n02/13/2024\n");
-        assertRefused(telling.csv(mixed, CSV.types(Map.of("n", "DATE")))::rows, "date_order");
+        assertRefused(telling.csv(mixed, CSV.withTypes(Map.of("n", "DATE")))::rows, "date_order");
         String late = write("b.csv", "k;n\n1;1\n2;1.5\n");
-        CsvOptions doubles = CSV.types(Map.of("n", "DOUBLE")).sampleSize(1);
+        CsvOptions doubles = CSV.withTypes(Map.of("n", "DOUBLE")).withSampleSize(1);
         assertRefused(telling.csv(late, doubles)::rows, "row 3", "decimal_separator");
     }
 
     @Test
     void validFilesLoseNothingAndABadFirstRowIsNoHeader() throws IOException {
-        JsonOptions lenient = JsonOptions.defaults().ignoreErrors(true);
+        JsonOptions lenient = JsonOptions.DEFAULT.withIgnoreErrors(true);
         for (String json : List.of("{\"items\":[\n{\"a\":1},\n{\"a\":2}\n]}", "{ \"a\": 1\n, \"b\": 2\n}")) {
             String file = write("a.json", json);
             assertThat(telling.json(file, lenient).rows())
@@ -172,7 +173,7 @@ class BadRowsTest extends WithTables {
     @Test
     void aNewFieldFailsOnlyTheQueriesThatWouldLoseIt() throws IOException {
         String file = write("k=1/a.jsonl", "{\"a\":1,\"b\":1}\n{\"a\":1,\"b\":1,\"late\":{}}\n");
-        JsonOptions oneRow = JsonOptions.defaults().sampleSize(1);
+        JsonOptions oneRow = JsonOptions.DEFAULT.withSampleSize(1);
         Table table = telling.json(folder.toString(), oneRow);
         assertThat(lines(telling.sql("select sum(a + b + k) from (from {0})", table)))
                 .containsExactly("6");
@@ -202,7 +203,7 @@ class BadRowsTest extends WithTables {
         assertThat(table.unionAll(table).count()).isEqualTo(4);
         assertThat(table.join(table, "a").count()).isEqualTo(4);
         assertThat(table.count()).isEqualTo(2);
-        assertThat(telling.json(file, oneRow.ignoreErrors(true)).rows()).hasSize(2);
+        assertThat(telling.json(file, oneRow.withIgnoreErrors(true)).rows()).hasSize(2);
         assertThat(told).last().asString().contains("skipped fields", "'late'");
         Table oneColumn = telling.json(write("one.jsonl", "{\"a\":1}\n{\"a\":1,\"late\":1}\n"), oneRow);
         assertRefused(oneColumn.with("a", "a + 1")::rows, "'late'", "sample_size");

@@ -77,7 +77,7 @@ class DailyDirectoriesTest extends WithTables {
         assertThat(lines(all.agg(Exprs.count(), Exprs.max("discount")))).containsExactly("5 10");
         assertThat(lines(all.where("day <> 2").agg(Exprs.max("zip")))).containsExactly("01069");
         assertRefused(() -> all.where("zip = '80331'").count(), "'zip' is VARCHAR", "INTEGER in", "day=2", "types");
-        assertThat(lines(tables.parquet(sales(), ParquetOptions.defaults().types(Map.of("zip", "VARCHAR")))
+        assertThat(lines(tables.parquet(sales(), ParquetOptions.DEFAULT.withTypes(Map.of("zip", "VARCHAR")))
                         .agg(Exprs.max("zip"))))
                 .containsExactly("80331");
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ExcelTablesTest extends WithTables {
 
-    private static final ExcelOptions EXCEL = ExcelOptions.defaults();
+    private static final ExcelOptions EXCEL = ExcelOptions.DEFAULT;
 
     @TempDir
     Path folder;
@@ -74,12 +74,13 @@ class ExcelTablesTest extends WithTables {
 
         assertThat(tables.excel(file).guesses())
                 .anyMatch(guess -> guess.contains("sheet 'Data' is read of ['Old', 'Data']"));
-        assertThat(lines(tables.excel(file, EXCEL.sheet("old")))).containsExactly("7");
+        assertThat(lines(tables.excel(file, EXCEL.withSheet("old")))).containsExactly("7");
         assertThat(lines(tables.sql("from read_xlsx('" + file + "', range = 'B1:C2')")))
                 .containsExactly("1 2");
-        assertThat(lines(tables.excel(file, EXCEL.range("c3:z").header(false)))).containsExactly("4");
-        assertRefused(() -> tables.excel(file, EXCEL.sheet("New")).rows(), "no sheet 'New'", "'Data'");
-        assertRefused(() -> tables.excel(file, EXCEL.range("C3:A1")), "range");
+        assertThat(lines(tables.excel(file, EXCEL.withRange("c3:z").withHeader(false))))
+                .containsExactly("4");
+        assertRefused(() -> tables.excel(file, EXCEL.withSheet("New")).rows(), "no sheet 'New'", "'Data'");
+        assertRefused(() -> tables.excel(file, EXCEL.withRange("C3:A1")), "range");
     }
 
     @Test
@@ -105,8 +106,8 @@ class ExcelTablesTest extends WithTables {
         assertUnread(book("Cover page"), "no rows of data", "set sheet");
         assertUnread(totals, "row 3", "skip_footer");
         assertUnread(notes, "row 4", "stop_at_empty");
-        assertThat(lines(tables.excel(totals, EXCEL.skipFooter(1)))).containsExactly("Ulm 1");
-        assertThat(lines(tables.excel(notes, EXCEL.stopAtEmpty(true)))).containsExactly("Ulm 1");
+        assertThat(lines(tables.excel(totals, EXCEL.withSkipFooter(1)))).containsExactly("Ulm 1");
+        assertThat(lines(tables.excel(notes, EXCEL.withStopAtEmpty(true)))).containsExactly("Ulm 1");
         assertThat(lines(tables.excel(book("1|a", "2|b")))).containsExactly("1 a", "2 b");
     }
 
@@ -119,7 +120,7 @@ class ExcelTablesTest extends WithTables {
         assertUnread(toTheRight, "row 5", "another table", "stop_at_empty");
         assertUnread(withYears, "row 4", "another table");
         assertUnread(inTheSameColumns, "row 4", "another table");
-        assertThat(lines(tables.excel(toTheRight, EXCEL.stopAtEmpty(true)))).containsExactly("tea slow 5-7");
+        assertThat(lines(tables.excel(toTheRight, EXCEL.withStopAtEmpty(true)))).containsExactly("tea slow 5-7");
         assertThat(tables.excel(book("kind|n", "tea|1", "", "jam|2|call Bob", "rum|3"))
                         .count())
                 .isEqualTo(3);
@@ -129,7 +130,7 @@ class ExcelTablesTest extends WithTables {
     void formulasGiveTheirSavedResultsAndErrorsAreNamed() throws IOException {
         String file = book(
                 "id|n", "1|<c><f>1+1</f><v>2</v></c>", "2|#N/A", "3|<c t='str'><f>T(1)</f><v></v></c>", "4|#DIV/0!");
-        Table lenient = tables.excel(file, EXCEL.ignoreErrors(true));
+        Table lenient = tables.excel(file, EXCEL.withIgnoreErrors(true));
 
         assertUnread(file, "column 'n'", "'#DIV/0!' in cell B5", "ignore_errors");
         assertUnread(book("n", "<c><f>1+1</f><v></v></c>"), "'=1+1' in cell A2", "without its result");
@@ -137,7 +138,7 @@ class ExcelTablesTest extends WithTables {
         assertThat(lines(tables.sql("select count(n), sum(n) from {0}", lenient)))
                 .containsExactly("1 2");
         assertThat(lenient.guesses().toString()).contains("1 cells with errors", "#N/A");
-        assertThat(lines(tables.excel(file, EXCEL.allVarchar(true)))).endsWith("4 #DIV/0!");
+        assertThat(lines(tables.excel(file, EXCEL.withAllVarchar(true)))).endsWith("4 #DIV/0!");
     }
 
     @Test
@@ -145,17 +146,17 @@ class ExcelTablesTest extends WithTables {
         String file = book("n", "1.5", " 2");
 
         assertThat(tables.excel(file).guesses().toString()).contains("column 'n' is text", "A3");
-        assertThat(lines(tables.excel(file, EXCEL.types(Map.of("n", "DECIMAL(4,2)")))))
+        assertThat(lines(tables.excel(file, EXCEL.withTypes(Map.of("n", "DECIMAL(4,2)")))))
                 .containsExactly("1.50", "2.00");
         assertRefused(
-                () -> tables.excel(file, EXCEL.types(Map.of("n", "BIGINT"))).rows(),
+                () -> tables.excel(file, EXCEL.withTypes(Map.of("n", "BIGINT"))).rows(),
                 "'1.5' in cell A2 is not a valid BIGINT");
     }
 
     @Test
     void theNotationOfValuesThatAreStoredAsTextMustBeGiven() throws IOException {
         String file = book("n|day", "1,234|01/02/2024", "0.5|" + styled(1, 61));
-        ExcelOptions typed = EXCEL.types(Map.of("n", "DOUBLE", "day", "DATE"));
+        ExcelOptions typed = EXCEL.withTypes(Map.of("n", "DOUBLE", "day", "DATE"));
 
         assertRefused(() -> tables.excel(file, typed).rows(), "'1,234' in cell A2", "decimal_separator");
         assertThat(lines(tables.excel(file, typed.with("decimal_separator", ",").with("date_order", "dmy"))))
@@ -165,7 +166,7 @@ class ExcelTablesTest extends WithTables {
     @Test
     void ignoredCellsAreCountedAndADoubtfulNotationIsNeverIgnored() throws IOException {
         String file = book("n", " 1.5", "2.5", "oops", " 7");
-        ExcelOptions lenient = EXCEL.types(Map.of("n", "DOUBLE")).ignoreErrors(true);
+        ExcelOptions lenient = EXCEL.withTypes(Map.of("n", "DOUBLE")).withIgnoreErrors(true);
         assertRefused(() -> tables.excel(file, lenient).rows(), "cell A2", "decimal_separator");
 
         Table sheet = tables.excel(file, lenient.with("decimal_separator", "."));
@@ -198,7 +199,7 @@ class ExcelTablesTest extends WithTables {
     @Test
     void aWorkbookThatUnpacksToMoreThanTheLimitOrThanItDeclaresIsRefused() throws IOException {
         String file = book("n", "1");
-        assertRefused(() -> tables.excel(file, EXCEL.maxUnpackedSize(100)).rows(), "max_unpacked_size");
+        assertRefused(() -> tables.excel(file, EXCEL.withMaxUnpackedSize(100)).rows(), "max_unpacked_size");
 
         for (int declared : List.of(10, 2_000_000_000)) {
             byte[] bytes = Files.readAllBytes(Path.of(file));

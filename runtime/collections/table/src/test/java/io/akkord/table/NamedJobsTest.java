@@ -52,7 +52,7 @@ class NamedJobsTest extends WithTables {
     }
 
     private Table input() {
-        return jobs.csv(at("in"), CsvOptions.defaults().types(Map.of("amount", "INTEGER")));
+        return jobs.csv(at("in"), CsvOptions.DEFAULT.withTypes(Map.of("amount", "INTEGER")));
     }
 
     private List<StoredFile> load(Table table) {

@@ -55,7 +55,7 @@ class ParquetTypesTest extends WithTables {
         assertThat(merged.guesses()).singleElement().asString().contains("read as DOUBLE");
         assertThat(lines(merged.select("id"))).containsExactly("0", "1");
         assertThat(lines(tables.parquet(
-                                folder.toString(), ParquetOptions.defaults().types(Map.of("A", "decimal(20, 1)")))
+                                folder.toString(), ParquetOptions.DEFAULT.withTypes(Map.of("A", "decimal(20, 1)")))
                         .select("a")))
                 .containsExactly("9007199254740993.0", "1.5");
     }
@@ -81,8 +81,7 @@ class ParquetTypesTest extends WithTables {
                     "SELECT DISTINCT unnest(parameters[2:]) FROM duckdb_functions() WHERE function_name = 'read_parquet'",
                     row -> row.getString(1))) {
                 assertThatThrownBy(() -> tables.parquet(
-                                "a",
-                                ParquetOptions.defaults().with(option, "true").with("zzz", 1)))
+                                "a", ParquetOptions.DEFAULT.with(option, "true").with("zzz", 1)))
                         .message()
                         .doesNotContain("no option " + option);
             }

@@ -81,7 +81,7 @@ class PartitionKeysTest extends WithTables {
                         "partition key 'state' is text because of values such as '01'; to override, set hive_types",
                         "partition key 'month' is BIGINT because of values such as '01'; to override, set hive_types");
         CsvOptions options =
-                CsvOptions.defaults().hiveTypes(Map.of("STATE", "int")).hiveTypesAutocast(false);
+                CsvOptions.DEFAULT.withHiveTypes(Map.of("STATE", "int")).withHiveTypesAutocast(false);
         assertThat(lines(tables.csv(folder.toString(), options))).containsExactly("1 1 01 Ulm", "1 36 10 Rome");
     }
 

@@ -26,8 +26,7 @@ class RemoteTextTest extends WithTables {
                 bucket.put("sales/day=" + day + "/a.csv", "k,n\nx,1\ny\nz,2\n".getBytes(StandardCharsets.UTF_8));
             }
             bucket.delayEachRequest(Duration.ofMillis(30));
-            Table sales =
-                    tables.csv(MockS3.BUCKET + "/sales", CsvOptions.defaults().ignoreErrors(true));
+            Table sales = tables.csv(MockS3.BUCKET + "/sales", CsvOptions.DEFAULT.withIgnoreErrors(true));
 
             assertThat(sales.where("day = {0}", 100).count()).isEqualTo(2);
             assertThat(bucket.requests()).hasSizeLessThanOrEqualTo(20);

@@ -34,7 +34,7 @@ class TableFilesTest extends WithTables {
                 tables.csv(folder + "/csv"),
                 tables.csv(folder + "/keyed"),
                 tables.json(folder + "/json"),
-                tables.csv(folder + "/one.tsv.gz", CsvOptions.defaults().trim(false)))) {
+                tables.csv(folder + "/one.tsv.gz", CsvOptions.DEFAULT.withTrim(false)))) {
             Table ordered = tables.sql("SELECT id, k, s, x, b, d, t, z FROM {0}", read);
             assertThat(ordered.schema()).isEqualTo(table.schema());
             assertThat(ordered.rows())
@@ -48,7 +48,7 @@ class TableFilesTest extends WithTables {
     void rowsOfMereNullsAreReadBackIfEmptyRowsAreKept() {
         tables.sql("FROM (VALUES ('a'), (NULL), ('')) t(s)").write().csv(folder + "/csv");
 
-        assertThat(tables.csv(folder + "/csv", CsvOptions.defaults().keepEmptyRows(true))
+        assertThat(tables.csv(folder + "/csv", CsvOptions.DEFAULT.withKeepEmptyRows(true))
                         .rows())
                 .map(row -> row.values().get(0))
                 .containsExactly("a", null, "");

@@ -1,12 +1,12 @@
 package io.akkord.execution.allow;
 
-import io.akkord.api.internal.CallDigest;
 import io.akkord.api.EffectToken;
 import io.akkord.api.EntityGraph;
 import io.akkord.api.GraphId;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Schedule;
 import io.akkord.api.Update;
+import io.akkord.api.internal.CallDigest;
 import io.akkord.execution.kotlin.KotlinClasses;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;

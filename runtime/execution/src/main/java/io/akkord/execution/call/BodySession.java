@@ -1,6 +1,5 @@
 package io.akkord.execution.call;
 
-import io.akkord.api.Operation;
 import io.akkord.api.Awaited;
 import io.akkord.api.Coordination;
 import io.akkord.api.CurrentSession;
@@ -13,6 +12,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Operation;
 import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;

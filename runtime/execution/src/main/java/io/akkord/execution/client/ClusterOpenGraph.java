@@ -1,8 +1,8 @@
 package io.akkord.execution.client;
 
-import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;

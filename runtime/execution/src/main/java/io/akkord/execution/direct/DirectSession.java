@@ -1,34 +1,34 @@
 package io.akkord.execution.direct;
 
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.time.Instant;
 import io.akkord.api.Coordination;
-import io.akkord.api.Schedule;
-import io.akkord.api.GraphFilter;
-import io.akkord.api.GraphStatus;
 import io.akkord.api.Graph;
+import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Provisions;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Calls the operations of tasks on a pool of threads, without compiling or recording their graphs. It is only for graphs that

@@ -43,7 +43,7 @@ public record CsvFiles(String pattern, CsvOptions options) implements Source {
      * @param pattern a directory, or a path or URL with wildcards
      */
     public static CsvFiles in(String pattern) {
-        return in(pattern, CsvOptions.defaults());
+        return in(pattern, CsvOptions.DEFAULT);
     }
 
     /**

@@ -97,7 +97,7 @@ class CsvFilesTest {
         Logger log = Logger.getLogger(CsvFiles.class.getName());
         log.setFilter(record -> !warnings.add(record.getMessage()));
         try {
-            assertThat(CsvFiles.in(folder.toString(), CsvOptions.defaults().with("ignore_errors", true))
+            assertThat(CsvFiles.in(folder.toString(), CsvOptions.DEFAULT.with("ignore_errors", true))
                             .survey(last, true))
                     .extracting(Range::end)
                     .containsExactly(2L);

@@ -8,15 +8,12 @@ import java.util.List;
  * @param given the options that have been set explicitly
  */
 public record AvroOptions(List<Option> given) implements FileOptions<AvroOptions> {
+    /** Sets no option explicitly. */
+    public static final AvroOptions DEFAULT = new AvroOptions(List.of());
 
     /** Creates the options from an immutable copy of the list. */
     public AvroOptions {
         given = List.copyOf(given);
-    }
-
-    /** Returns an instance in which no option is set explicitly. */
-    public static AvroOptions defaults() {
-        return new AvroOptions(List.of());
     }
 
     /** Returns a copy with the given option, replacing any option of the same name. */

@@ -7,21 +7,19 @@ import java.util.List;
  * documented default. Instances are immutable, and each setter returns a modified copy.
  *
  * <pre>{@code
- * CsvOptions german = CsvOptions.defaults().delim(';').decimalSeparator(',').dateOrder("dmy");
+ * CsvOptions german = CsvOptions.DEFAULT.withDelim(';').withDecimalSeparator(',').withDateOrder("dmy");
  * Tables.in(akkord).csv("sales.csv", german).show();
  * }</pre>
  *
  * @param given the options that have been set explicitly
  */
 public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> {
+    /** Sets no option explicitly. */
+    public static final CsvOptions DEFAULT = new CsvOptions(List.of());
+
     /** Creates the options from an immutable copy of the list. */
     public CsvOptions {
         given = List.copyOf(given);
-    }
-
-    /** Returns an instance in which no option is set explicitly. */
-    public static CsvOptions defaults() {
-        return new CsvOptions(List.of());
     }
 
     /** Returns a copy with the given option, replacing any option of the same name. */
@@ -31,17 +29,17 @@ public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> 
     }
 
     /** Sets the character that separates cells. By default, a comma, semicolon, tab or vertical bar is detected. */
-    public CsvOptions delim(char separator) {
+    public CsvOptions withDelim(char separator) {
         return with("delim", separator);
     }
 
     /** Sets a delimiter of up to 16 characters, such as {@code ::}. */
-    public CsvOptions delim(String separator) {
+    public CsvOptions withDelim(String separator) {
         return with("delim", separator);
     }
 
     /** Sets the quote character, which is a double quote by default. An empty string disables quoting. */
-    public CsvOptions quote(String quote) {
+    public CsvOptions withQuote(String quote) {
         return with("quote", quote);
     }
 
@@ -50,12 +48,12 @@ public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> 
      *
      * @param escape typically a backslash; a file with an escape character is read by a single task
      */
-    public CsvOptions escape(char escape) {
+    public CsvOptions withEscape(char escape) {
         return with("escape", escape);
     }
 
     /** Skips lines that start with the given character. */
-    public CsvOptions comment(char mark) {
+    public CsvOptions withComment(char mark) {
         return with("comment", mark);
     }
 
@@ -63,7 +61,7 @@ public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> 
      * Skips the given number of rows at the start of each file, counting empty rows. By default, title rows are
      * detected.
      */
-    public CsvOptions skip(int rows) {
+    public CsvOptions withSkip(int rows) {
         return with("skip", rows);
     }
 
@@ -75,7 +73,7 @@ public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> 
      *
      * @param rows the number of non-empty rows to omit
      */
-    public CsvOptions skipFooter(int rows) {
+    public CsvOptions withSkipFooter(int rows) {
         return with("skip_footer", rows);
     }
 
@@ -85,29 +83,29 @@ public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> 
      * <p>A column without a name is named after its zero-based position, such as {@code column3}.
      *
      * @param hasNames false if the first row is data, which cannot be detected in a file that contains only strings
-     * @see #names
+     * @see #withNames
      */
-    public CsvOptions header(boolean hasNames) {
+    public CsvOptions withHeader(boolean hasNames) {
         return with("header", hasNames);
     }
 
     /** Names the columns from left to right, replacing any names in the files. */
-    public CsvOptions names(String... names) {
+    public CsvOptions withNames(String... names) {
         return with(new Option("names", List.of(names)));
     }
 
     /** Sets whether all columns without an explicit type are read as strings. The default is false. */
-    public CsvOptions allVarchar(boolean areText) {
+    public CsvOptions withAllVarchar(boolean areText) {
         return with("all_varchar", areText);
     }
 
     /** Sets the decimal separator, which must be a period or a comma. */
-    public CsvOptions decimalSeparator(char mark) {
+    public CsvOptions withDecimalSeparator(char mark) {
         return with("decimal_separator", mark);
     }
 
     /** Sets the thousands separator, which must be a period, comma, space or apostrophe. */
-    public CsvOptions thousands(char mark) {
+    public CsvOptions withThousands(char mark) {
         return with("thousands", mark);
     }
 
@@ -115,7 +113,7 @@ public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> 
      * Sets the strings that mean NULL in every column, in addition to an empty cell. By default, markers such as
      * {@code NA} mean NULL except in string columns.
      */
-    public CsvOptions nullstr(String... texts) {
+    public CsvOptions withNullstr(String... texts) {
         return with(new Option("nullstr", List.of(texts)));
     }
 
@@ -123,22 +121,67 @@ public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> 
      * Sets whether {@code ""} means NULL instead of an empty string. By default, it means NULL only in files that also
      * quote their numbers.
      */
-    public CsvOptions allowQuotedNulls(boolean areNull) {
+    public CsvOptions withAllowQuotedNulls(boolean areNull) {
         return with("allow_quoted_nulls", areNull);
     }
 
     /** Sets whether rows with too few cells are padded with NULL. By default, such rows are rejected. */
-    public CsvOptions nullPadding(boolean areFilled) {
+    public CsvOptions withNullPadding(boolean areFilled) {
         return with("null_padding", areFilled);
     }
 
     /** Sets whether a row without values becomes a row of NULLs. By default, empty rows are skipped. */
-    public CsvOptions keepEmptyRows(boolean areKept) {
+    public CsvOptions withKeepEmptyRows(boolean areKept) {
         return with("keep_empty_rows", areKept);
     }
 
     /** Sets whether spaces around a cell are removed. Spaces inside quotes are always kept. The default is true. */
-    public CsvOptions trim(boolean areRemoved) {
+    public CsvOptions withTrim(boolean areRemoved) {
         return with("trim", areRemoved);
+    }
+
+    /**
+     * Same as {@link #DEFAULT}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
+    public static CsvOptions defaults() {
+        return DEFAULT;
+    }
+
+    /**
+     * Same as {@link #withDelim(char)}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
+    public CsvOptions delim(char separator) {
+        return withDelim(separator);
+    }
+
+    /**
+     * Same as {@link #withDelim(String)}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
+    public CsvOptions delim(String separator) {
+        return withDelim(separator);
+    }
+
+    /**
+     * Same as {@link #withHeader(boolean)}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
+    public CsvOptions header(boolean hasNames) {
+        return withHeader(hasNames);
+    }
+
+    /**
+     * Same as {@link #withAllVarchar(boolean)}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
+    public CsvOptions allVarchar(boolean areText) {
+        return withAllVarchar(areText);
     }
 }

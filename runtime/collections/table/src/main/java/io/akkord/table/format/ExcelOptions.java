@@ -8,22 +8,19 @@ import java.util.Map;
  * immutable, and each setter returns a modified copy.
  *
  * <pre>{@code
- * ExcelOptions orders = ExcelOptions.defaults().sheet("Orders").range("B3:F");
+ * ExcelOptions orders = ExcelOptions.DEFAULT.withSheet("Orders").withRange("B3:F");
  * Tables.in(akkord).excel("sales.xlsx", orders).show();
  * }</pre>
  *
  * @param given the options that have been set explicitly
  */
 public record ExcelOptions(List<Option> given) implements FileOptions<ExcelOptions> {
+    /** Sets no option explicitly. */
+    public static final ExcelOptions DEFAULT = new ExcelOptions(List.of());
 
     /** Creates the options from an immutable copy of the list. */
     public ExcelOptions {
         given = List.copyOf(given);
-    }
-
-    /** Returns an instance in which no option is set explicitly. */
-    public static ExcelOptions defaults() {
-        return new ExcelOptions(List.of());
     }
 
     /** Returns a copy with the given option, replacing any option of the same name. */
@@ -33,37 +30,37 @@ public record ExcelOptions(List<Option> given) implements FileOptions<ExcelOptio
     }
 
     /** Selects a sheet by its case-insensitive name. The default is the first visible sheet. */
-    public ExcelOptions sheet(String name) {
+    public ExcelOptions withSheet(String name) {
         return with("sheet", name);
     }
 
     /** Selects the cells to read, including the header, such as {@code B3:F90}, {@code A5:Z} or {@code E:Z}. */
-    public ExcelOptions range(String cells) {
+    public ExcelOptions withRange(String cells) {
         return with("range", cells);
     }
 
     /** Sets whether the first row contains the column names. By default, the header is detected. */
-    public ExcelOptions header(boolean hasNames) {
+    public ExcelOptions withHeader(boolean hasNames) {
         return with("header", hasNames);
     }
 
     /** Sets whether reading stops at the first empty row. With false, empty rows are skipped. */
-    public ExcelOptions stopAtEmpty(boolean stops) {
+    public ExcelOptions withStopAtEmpty(boolean stops) {
         return with("stop_at_empty", stops);
     }
 
     /** Skips the given number of non-empty rows at the end of the table, such as totals. */
-    public ExcelOptions skipFooter(int rows) {
+    public ExcelOptions withSkipFooter(int rows) {
         return with("skip_footer", rows);
     }
 
     /** Sets whether all columns are read as strings, with dates in ISO 8601 format. The default is false. */
-    public ExcelOptions allVarchar(boolean isAllText) {
+    public ExcelOptions withAllVarchar(boolean isAllText) {
         return with("all_varchar", isAllText);
     }
 
     /** Sets whether a column without values is {@code VARCHAR} instead of {@code DOUBLE}. The default is true. */
-    public ExcelOptions emptyAsVarchar(boolean isText) {
+    public ExcelOptions withEmptyAsVarchar(boolean isText) {
         return with("empty_as_varchar", isText);
     }
 
@@ -71,7 +68,7 @@ public record ExcelOptions(List<Option> given) implements FileOptions<ExcelOptio
      * Sets whether error cells, formulas without a saved result and values of the wrong type are read as NULL. The
      * default is false.
      */
-    public ExcelOptions ignoreErrors(boolean areNull) {
+    public ExcelOptions withIgnoreErrors(boolean areNull) {
         return with("ignore_errors", areNull);
     }
 
@@ -79,12 +76,39 @@ public record ExcelOptions(List<Option> given) implements FileOptions<ExcelOptio
      * Sets the maximum uncompressed size of a workbook in bytes. The default is 100 times the file size, but at least
      * 100 MiB and at most 8 GiB.
      */
-    public ExcelOptions maxUnpackedSize(long bytes) {
+    public ExcelOptions withMaxUnpackedSize(long bytes) {
         return with("max_unpacked_size", bytes);
     }
 
-    /** Sets the SQL types of individual columns by name, like {@link TextOptions#types}. */
-    public ExcelOptions types(Map<String, String> types) {
-        return with(CsvOptions.defaults().types(types).given().get(0));
+    /** Sets the SQL types of individual columns by name, like {@link TextOptions#withTypes}. */
+    public ExcelOptions withTypes(Map<String, String> types) {
+        return with(CsvOptions.DEFAULT.withTypes(types).given().get(0));
+    }
+
+    /**
+     * Same as {@link #DEFAULT}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
+    public static ExcelOptions defaults() {
+        return DEFAULT;
+    }
+
+    /**
+     * Same as {@link #withSheet(String)}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
+    public ExcelOptions sheet(String name) {
+        return withSheet(name);
+    }
+
+    /**
+     * Same as {@link #withHeader(boolean)}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
+    public ExcelOptions header(boolean hasNames) {
+        return withHeader(hasNames);
     }
 }

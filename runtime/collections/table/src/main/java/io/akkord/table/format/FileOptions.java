@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * Defines the read options that all file formats share. Each setter returns a modified copy and is named after its SQL
- * option, so {@code unionByName} sets {@code union_by_name}.
+ * option, so {@code withUnionByName} sets {@code union_by_name}.
  *
  * @param <O> the concrete options type
  */
@@ -29,7 +29,7 @@ public sealed interface FileOptions<O extends FileOptions<O>>
      * Sets whether files may have different columns. Columns that a file lacks are filled with NULL. The default is
      * false.
      */
-    default O unionByName(boolean isAllowed) {
+    default O withUnionByName(boolean isAllowed) {
         return with("union_by_name", isAllowed);
     }
 
@@ -37,7 +37,7 @@ public sealed interface FileOptions<O extends FileOptions<O>>
      * Sets whether directories named {@code key=value} become columns. By default they do, except for directories that
      * the URL includes before its first wildcard.
      */
-    default O hivePartitioning(boolean areColumns) {
+    default O withHivePartitioning(boolean areColumns) {
         return with("hive_partitioning", areColumns);
     }
 
@@ -45,25 +45,25 @@ public sealed interface FileOptions<O extends FileOptions<O>>
      * Sets the SQL types of individual partition keys. By default, a key has the type with which Akkord wrote it, or an
      * inferred type if another program wrote it.
      */
-    default O hiveTypes(Map<String, String> types) {
+    default O withHiveTypes(Map<String, String> types) {
         return with(Option.ofMap("hive_types", types));
     }
 
     /**
-     * Sets whether types are detected for partition keys without an {@linkplain #hiveTypes explicit type}. With false,
+     * Sets whether types are detected for partition keys without an {@linkplain #withHiveTypes explicit type}. With false,
      * such keys are strings. The default is true.
      */
-    default O hiveTypesAutocast(boolean areTyped) {
+    default O withHiveTypesAutocast(boolean areTyped) {
         return with("hive_types_autocast", areTyped);
     }
 
     /** Sets whether to add a column {@code filename} with the source file of each row. The default is false. */
-    default O filename(boolean isColumn) {
+    default O withFilename(boolean isColumn) {
         return with("filename", isColumn);
     }
 
     /** Adds a column of the given name with the source file of each row. */
-    default O filename(String column) {
+    default O withFilename(String column) {
         return with("filename", column);
     }
 }

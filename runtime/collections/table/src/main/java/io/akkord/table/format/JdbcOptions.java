@@ -7,25 +7,23 @@ import java.util.List;
  * modified copy. Passwords are supplied on the workers so that they are never stored in the journal.
  *
  * <pre>{@code
- * JdbcOptions login = JdbcOptions.defaults().user("reader").passwordVariable("AKKORD_JDBC_SHOP");
+ * JdbcOptions login = JdbcOptions.DEFAULT.withUser("reader").withPasswordVariable("AKKORD_JDBC_SHOP");
  * Tables.in(akkord).jdbc("jdbc:postgresql://db/shop", "select * from orders", login).show();
  * }</pre>
  *
  * @param given the options that have been set explicitly
  */
 public record JdbcOptions(List<Option> given) {
+    /** Sets no option explicitly. */
+    public static final JdbcOptions DEFAULT = new JdbcOptions(List.of());
+
     /** Creates the options from an immutable copy of the list. */
     public JdbcOptions {
         given = List.copyOf(given);
     }
 
-    /** Returns an instance in which no option is set explicitly. */
-    public static JdbcOptions defaults() {
-        return new JdbcOptions(List.of());
-    }
-
     /** Sets the database user name. */
-    public JdbcOptions user(String name) {
+    public JdbcOptions withUser(String name) {
         return with("user", name);
     }
 
@@ -33,7 +31,7 @@ public record JdbcOptions(List<Option> given) {
      * Reads the password from an environment variable on the workers. The variable name must start with
      * {@code AKKORD_JDBC_}.
      */
-    public JdbcOptions passwordVariable(String name) {
+    public JdbcOptions withPasswordVariable(String name) {
         return with("password_variable", name);
     }
 
@@ -41,7 +39,7 @@ public record JdbcOptions(List<Option> given) {
      * Reads the password from a file, given as an absolute path that the workers are allowed to read. Queries on these
      * workers can also read that file.
      */
-    public JdbcOptions passwordFile(String path) {
+    public JdbcOptions withPasswordFile(String path) {
         return with("password_file", path);
     }
 
@@ -52,7 +50,7 @@ public record JdbcOptions(List<Option> given) {
      * @param column a numeric, date or timestamp column
      * @param partitions the number of ranges
      */
-    public JdbcOptions splitBy(String column, int partitions) {
+    public JdbcOptions withSplitBy(String column, int partitions) {
         return with("split_by", column).with("partitions", partitions);
     }
 
@@ -60,7 +58,7 @@ public record JdbcOptions(List<Option> given) {
      * Sets whether filters, the column selection and the limit are pushed down into the database query. The default is
      * true.
      */
-    public JdbcOptions pushdown(boolean isEnabled) {
+    public JdbcOptions withPushdown(boolean isEnabled) {
         return with("pushdown", isEnabled);
     }
 

@@ -9,14 +9,12 @@ import java.util.List;
  * @param given the options that have been set explicitly
  */
 public record JsonOptions(List<Option> given) implements TextOptions<JsonOptions> {
+    /** Sets no option explicitly. */
+    public static final JsonOptions DEFAULT = new JsonOptions(List.of());
+
     /** Creates the options from an immutable copy of the list. */
     public JsonOptions {
         given = List.copyOf(given);
-    }
-
-    /** Returns an instance in which no option is set explicitly. */
-    public static JsonOptions defaults() {
-        return new JsonOptions(List.of());
     }
 
     /** Returns a copy with the given option, replacing any option of the same name. */

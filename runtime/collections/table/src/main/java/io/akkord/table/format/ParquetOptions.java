@@ -9,14 +9,12 @@ import java.util.Map;
  * @param given the options that have been set explicitly
  */
 public record ParquetOptions(List<Option> given) implements FileOptions<ParquetOptions> {
+    /** Sets no option explicitly. */
+    public static final ParquetOptions DEFAULT = new ParquetOptions(List.of());
+
     /** Creates the options from an immutable copy of the list. */
     public ParquetOptions {
         given = List.copyOf(given);
-    }
-
-    /** Returns an instance in which no option is set explicitly. */
-    public static ParquetOptions defaults() {
-        return new ParquetOptions(List.of());
     }
 
     /** Returns a copy with the given option, replacing any option of the same name. */
@@ -29,7 +27,7 @@ public record ParquetOptions(List<Option> given) implements FileOptions<ParquetO
      * Casts the named columns to SQL types such as {@code DOUBLE}. Unlike Akkord's automatic conversions, these casts
      * may round values.
      */
-    public ParquetOptions types(Map<String, String> types) {
+    public ParquetOptions withTypes(Map<String, String> types) {
         return with(Option.ofMap("types", types));
     }
 
@@ -37,7 +35,7 @@ public record ParquetOptions(List<Option> given) implements FileOptions<ParquetO
      * Sets whether to add a column {@code file_row_number} with the zero-based position of each row in its file. The
      * default is false.
      */
-    public ParquetOptions fileRowNumber(boolean isColumn) {
+    public ParquetOptions withFileRowNumber(boolean isColumn) {
         return with("file_row_number", isColumn);
     }
 }

@@ -30,11 +30,11 @@ class CsvFilesTest extends WithFiles {
         write("a.csv", "k,n\nx,1\n");
         write("b.csv", "k,m\ny,2\n");
         assertRefused(csv(CSV), "a.csv", "b.csv", "['n']", "['m']", "union_by_name");
-        assertRead(csv(CSV.unionByName(true)), "k VARCHAR, n BIGINT, m BIGINT", "x|1|null", "y|null|2");
+        assertRead(csv(CSV.withUnionByName(true)), "k VARCHAR, n BIGINT, m BIGINT", "x|1|null", "y|null|2");
 
         write("b.csv", "k;n\ny;2\n");
         assertRefused(csv(CSV), "a.csv has ','", "b.csv does not");
-        assertRefused(csv(CSV.unionByName(true)), "a.csv has ','", "b.csv does not");
+        assertRefused(csv(CSV.withUnionByName(true)), "a.csv has ','", "b.csv does not");
     }
 
     @Test
@@ -64,14 +64,14 @@ class CsvFilesTest extends WithFiles {
                 "n BIGINT, note VARCHAR, day DATE, city VARCHAR",
                 "1|a, b|2024-01-02|New York",
                 "2|null|2024-01-03|null");
-        assertThat(Sources.rows(csv(CSV.hivePartitioning(false).filename(true))))
+        assertThat(Sources.rows(csv(CSV.withHivePartitioning(false).withFilename(true))))
                 .first()
                 .isEqualTo("1|a, b|" + folder + "/day=2024-01-02/city=New%20York/a.tsv");
     }
 
     @Test
     void columnsThatAreNotNeededAreNotLookedAt() throws Exception {
-        TableSource.Listing listing = Sources.list(csv("a,b\n1,2\n3,x\n", CSV.sampleSize(1)), Sources.WHOLE);
+        TableSource.Listing listing = Sources.list(csv("a,b\n1,2\n3,x\n", CSV.withSampleSize(1)), Sources.WHOLE);
 
         assertThat(Sources.rows(listing, Set.of(0))).containsExactly("1|null", "3|null");
         assertThat(Sources.rows(listing, Set.of())).hasSize(2);

@@ -60,8 +60,8 @@ class CsvGuessesTest extends WithFiles {
                 "0,1\n0.3,0.9\n0.2,0.8",
                 "store,101,205\nA,7,3\nB,5,8")) {
             assertRefused(csv(text), "a.csv, row 1", "header = true", "header = false");
-            assertThat(Sources.rows(csv(CSV.header(true)))).hasSize(2);
-            assertThat(Sources.rows(csv(CSV.header(false)))).hasSize(3);
+            assertThat(Sources.rows(csv(CSV.withHeader(true)))).hasSize(2);
+            assertThat(Sources.rows(csv(CSV.withHeader(false)))).hasSize(3);
         }
     }
 
@@ -110,7 +110,7 @@ class CsvGuessesTest extends WithFiles {
         assertRead(csv("version,x\n1.100.200,0.5\n"), "version VARCHAR, x DOUBLE", "1.100.200|0.5");
         assertRead(csv("n\n1.200.000.000\n"), "n BIGINT", "1200000000");
         assertRefused(csv("k,items\na,\"101,205\"\nb,\"101,205,310\"\n"), "'101,205' is ambiguous", "types");
-        assertRead(csv(CSV.thousands(',')), "k VARCHAR, items BIGINT", "a|101205", "b|101205310");
+        assertRead(csv(CSV.withThousands(',')), "k VARCHAR, items BIGINT", "a|101205", "b|101205310");
         assertRefused(
                 csv("genres\nAction|Kids|War\nDrama|Crime|War\nKids|Drama|Crime\n"), "one column of lists", "delim");
     }
@@ -136,19 +136,19 @@ class CsvGuessesTest extends WithFiles {
         assertThat(Sources.facts(csv("k,v\n" + "1,\n".repeat(25_000) + "2,9.5\n"))
                         .columns())
                 .hasToString("[k BIGINT, v DOUBLE]");
-        assertRefused(csv("k,v\n1,\n2,9.5\n", CSV.sampleSize(1)), "row 3, column 'v'", "types = {'v': 'DOUBLE'}");
-        assertRead(csv("k,v\n1,\n2,9\n3,x\n", CSV.sampleSize(1)), "k BIGINT, v VARCHAR", "1|null", "2|9", "3|x");
+        assertRefused(csv("k,v\n1,\n2,9.5\n", CSV.withSampleSize(1)), "row 3, column 'v'", "types = {'v': 'DOUBLE'}");
+        assertRead(csv("k,v\n1,\n2,9\n3,x\n", CSV.withSampleSize(1)), "k BIGINT, v VARCHAR", "1|null", "2|9", "3|x");
         Files.delete(folder.resolve("a.csv"));
         assertThat(Sources.facts(json("{\"v\":null}\n".repeat(25_000) + "{\"v\":9.5}"))
                         .columns())
                 .hasToString("[v DOUBLE]");
-        assertRefused(json("{\"v\":null}\n{\"v\":9.5}", JSON.sampleSize(1)), "row 2, column 'v'", "types");
+        assertRefused(json("{\"v\":null}\n{\"v\":9.5}", JSON.withSampleSize(1)), "row 2, column 'v'", "types");
     }
 
     @Test
     void notANumberAndRoundingAreReported() throws Exception {
         assertGuessed(csv("k,v\n1,NaN\n2,3.5\n"), "'NaN'", "row 2", "nullstr");
-        assertRead(csv(CSV.nullstr("NaN")), "k BIGINT, v DOUBLE", "1|null", "2|3.5");
+        assertRead(csv(CSV.withNullstr("NaN")), "k BIGINT, v DOUBLE", "1|null", "2|3.5");
         assertGuessed(csv("v\n123456789012.123456\n"), "rounds", "DECIMAL");
     }
 
@@ -160,7 +160,7 @@ class CsvGuessesTest extends WithFiles {
                     "row 2",
                     "quote = ''",
                     "strict_mode");
-            assertThat(Sources.rows(csv(CSV.quote("")))).hasSize(4);
+            assertThat(Sources.rows(csv(CSV.withQuote("")))).hasSize(4);
             assertThat(Sources.rows(csv(CSV.with("strict_mode", true)))).hasSize(2);
         }
         assertThat(Sources.rows(csv("id,text\n1,\"Steps:\n1, open the door\"\n2,x\n")))
@@ -181,7 +181,7 @@ class CsvGuessesTest extends WithFiles {
     void aDelimiterMayHaveSeveralCharacters() throws Exception {
         for (String delimiter : List.of("::", " | ", "§", "  ")) {
             String text = ("a,b,c\n" + "\"x,\ny\",p:q,1\n".repeat(3_000)).replace(",", delimiter);
-            assertThat(Sources.rows(Sources.list(csv(text, CSV.delim(delimiter)), 20_000)))
+            assertThat(Sources.rows(Sources.list(csv(text, CSV.withDelim(delimiter)), 20_000)))
                     .hasSize(3_000)
                     .containsOnly("x" + delimiter + "\ny|p:q|1");
         }
@@ -192,13 +192,13 @@ class CsvGuessesTest extends WithFiles {
         write("part-0.csv", "tea,Bonn\njam,Ulm\n");
         write("part-1.csv", "oil,Kiel\nrye,Ulm\n");
         assertRefused(csv(CSV), "header = false");
-        assertRefused(csv(CSV.unionByName(true)), "header = false");
-        assertThat(Sources.rows(csv(CSV.header(false)))).hasSize(4);
+        assertRefused(csv(CSV.withUnionByName(true)), "header = false");
+        assertThat(Sources.rows(csv(CSV.withHeader(false)))).hasSize(4);
     }
 
     @Test
     void aDateThatTheSampleLeavesOpenAsksForTheOrderAndIsNotSkipped() throws Exception {
-        assertRefused(csv("day\n01/01/2024\n01/02/2024\n", CSV.sampleSize(1)), "row 3", "ambiguous", "date_order");
-        assertRefused(csv(CSV.sampleSize(1).ignoreErrors(true)), "row 3", "ambiguous", "date_order");
+        assertRefused(csv("day\n01/01/2024\n01/02/2024\n", CSV.withSampleSize(1)), "row 3", "ambiguous", "date_order");
+        assertRefused(csv(CSV.withSampleSize(1).withIgnoreErrors(true)), "row 3", "ambiguous", "date_order");
     }
 }

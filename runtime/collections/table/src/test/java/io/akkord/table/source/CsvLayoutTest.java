@@ -35,7 +35,7 @@ class CsvLayoutTest extends WithFiles {
         }
         assertClean(csv("\n" + CLEAN.replace("1\n", "1\n\n,,\n  \n") + "\n\n"));
         assertGuessed(csv(CSV), "empty rows", "row 4", "keep_empty_rows");
-        assertRead(csv("a,b\n1,2\n,\n", CSV.keepEmptyRows(true)), "a BIGINT, b BIGINT", "1|2", "null|null");
+        assertRead(csv("a,b\n1,2\n,\n", CSV.withKeepEmptyRows(true)), "a BIGINT, b BIGINT", "1|2", "null|null");
     }
 
     @Test
@@ -48,12 +48,14 @@ class CsvLayoutTest extends WithFiles {
     void optionsSayWhatCannotBeGuessed() throws Exception {
         String text = "x y z\nname city n\n%note\n'Ada' 'Zürich' 1\nBo Köln 2\nend\n";
 
-        assertClean(csv(text, CSV.delim(' ').quote("'").comment('%').skip(1).skipFooter(1)));
+        assertClean(csv(
+                text,
+                CSV.withDelim(' ').withQuote("'").withComment('%').withSkip(1).withSkipFooter(1)));
         assertClean(csv(
                 "a,b,c\n,,kg\nAda,Zürich,1\nBo,Köln,2",
-                CSV.skip(2).header(false).names("name", "city", "n")));
-        assertRead(csv("a\n\"x\\\"y\\\\\"\n", CSV.escape('\\')), "a VARCHAR", "x\"y\\");
-        assertRead(csv("a,b\n x ,\"y\n", CSV.trim(false).quote("")), "a VARCHAR, b VARCHAR", " x |\"y");
+                CSV.withSkip(2).withHeader(false).withNames("name", "city", "n")));
+        assertRead(csv("a\n\"x\\\"y\\\\\"\n", CSV.withEscape('\\')), "a VARCHAR", "x\"y\\");
+        assertRead(csv("a,b\n x ,\"y\n", CSV.withTrim(false).withQuote("")), "a VARCHAR, b VARCHAR", " x |\"y");
     }
 
     @Test
@@ -69,7 +71,7 @@ class CsvLayoutTest extends WithFiles {
         }
         write("a.csv", "city\nМосква\n".getBytes(Charset.forName("windows-1251")));
         assertRefused(csv(CSV), "a.csv", "not UTF-8", "encoding");
-        assertRead(csv(CSV.encoding("windows-1251")), "city VARCHAR", "Москва");
+        assertRead(csv(CSV.withEncoding("windows-1251")), "city VARCHAR", "Москва");
     }
 
     @Test
@@ -99,7 +101,7 @@ class CsvLayoutTest extends WithFiles {
     void aRowOfTotalsIsNeitherCountedNorDroppedUnasked() throws Exception {
         assertRefused(csv(CLEAN + "Total,,3\n"), "a.csv, row 4, column 'name'", "skip_footer");
         assertRefused(csv(CLEAN + ",Summe,3\n"), "a.csv, row 4, column 'city'", "skip_footer");
-        assertClean(csv(CSV.skipFooter(1)));
+        assertClean(csv(CSV.withSkipFooter(1)));
     }
 
     @Test
@@ -108,7 +110,7 @@ class CsvLayoutTest extends WithFiles {
         assertRefused(csv(CLEAN + "Cy,\"Rome,3\n"), "a.csv, row 4, column 2", "no closing quote");
         assertRefused(csv(CLEAN + "\"C\"y,Rome,3\n"), "a.csv, row 4, column 1", "closing quote");
         assertRefused(csv("a,b\n1,2\n3\n"), "a.csv, row 3, column 'b'", "null_padding");
-        assertRead(csv(CSV.nullPadding(true)), "a BIGINT, b BIGINT", "1|2", "3|null");
+        assertRead(csv(CSV.withNullPadding(true)), "a BIGINT, b BIGINT", "1|2", "3|null");
     }
 
     @Test
@@ -116,7 +118,7 @@ class CsvLayoutTest extends WithFiles {
         assertRead(csv("\"a\"\n\"x\"\n\"\"\n"), "a VARCHAR", "x", "");
         assertRead(csv("\"a\",\"n\"\n\"\",\"1\"\n"), "a VARCHAR, n BIGINT", "null|1");
         assertGuessed(csv(CSV), "allow_quoted_nulls");
-        assertRead(csv(CSV.allowQuotedNulls(false)), "a VARCHAR, n BIGINT", "|1");
+        assertRead(csv(CSV.withAllowQuotedNulls(false)), "a VARCHAR, n BIGINT", "|1");
     }
 
     @Test
@@ -130,8 +132,8 @@ class CsvLayoutTest extends WithFiles {
     void anUnknownOptionOrAWrongValueIsRefusedAtOnce() {
         assertThatThrownBy(() -> csv(CSV.with("decimal", ",")))
                 .hasMessageContainingAll("decimal ", "decimal_separator");
-        assertThatThrownBy(() -> csv(CSV.escape('§'))).hasMessageContainingAll("escape", "§", "ASCII");
-        assertThatThrownBy(() -> csv(CSV.encoding("ansi"))).hasMessageContainingAll("encoding", "ansi");
+        assertThatThrownBy(() -> csv(CSV.withEscape('§'))).hasMessageContainingAll("escape", "§", "ASCII");
+        assertThatThrownBy(() -> csv(CSV.withEncoding("ansi"))).hasMessageContainingAll("encoding", "ansi");
     }
 
     private static void assertClean(TableSource source) throws Exception {

@@ -34,8 +34,8 @@ class CsvValuesTest extends WithFiles {
                 "February_1,_2024 Dec_31_2024")) {
             assertRead(column(cells), "k VARCHAR, v DATE", "k|2024-02-01", "k|2024-12-31");
         }
-        assertRead(csv("d\n01.02.24\n", CSV.dateFormat("%d.%m.%y")), "d DATE", "2024-02-01");
-        assertRead(csv("d\n20240201\n", CSV.dateFormat("%Y%m%d")), "d DATE", "2024-02-01");
+        assertRead(csv("d\n01.02.24\n", CSV.withDateFormat("%d.%m.%y")), "d DATE", "2024-02-01");
+        assertRead(csv("d\n20240201\n", CSV.withDateFormat("%Y%m%d")), "d DATE", "2024-02-01");
     }
 
     @Test
@@ -49,12 +49,12 @@ class CsvValuesTest extends WithFiles {
     @Test
     void whatCanMeanTwoThingsIsSettledByAnotherColumnOrByTheUser() throws Exception {
         assertRefused(column("1.234 5"), "a.csv, row 2, column 'v'", "'1.234' is ambiguous", "decimal_separator");
-        assertRead(csv(CSV.decimalSeparator(',')), "k VARCHAR, v BIGINT", "k|1234", "k|5");
-        assertRead(csv(CSV.thousands(',')), "k VARCHAR, v DOUBLE", "k|1.234", "k|5.0");
+        assertRead(csv(CSV.withDecimalSeparator(',')), "k VARCHAR, v BIGINT", "k|1234", "k|5");
+        assertRead(csv(CSV.withThousands(',')), "k VARCHAR, v DOUBLE", "k|1.234", "k|5.0");
         assertRead(csv("a;b\n1.234;0,5\n"), "a BIGINT, b DOUBLE", "1234|0.5");
         assertGuessed(csv(CSV), "column 'a'", "decimal comma", "decimal_separator = '.'");
         assertRefused(column("01/02/2024"), "a.csv, row 2, column 'v'", "ambiguous", "date_order");
-        assertRead(csv(CSV.dateOrder("mdy")), "k VARCHAR, v DATE", "k|2024-01-02");
+        assertRead(csv(CSV.withDateOrder("mdy")), "k VARCHAR, v DATE", "k|2024-01-02");
         assertRead(csv("a,b\n01/02/2024,13/02/2024\n"), "a DATE, b DATE", "2024-02-01|2024-02-13");
     }
 
@@ -91,7 +91,7 @@ class CsvValuesTest extends WithFiles {
     void wordsForNullCountOnlyAmongNumbersUnlessTheyAreGiven() throws Exception {
         assertRead(csv("land,n\nNA,NA\nDE,1\n"), "land VARCHAR, n BIGINT", "NA|null", "DE|1");
         assertGuessed(csv(CSV), "'NA' means null in column 'n'", "nullstr");
-        assertRead(csv("land,n\n-,1\nDE,-\n", CSV.nullstr("-")), "land VARCHAR, n BIGINT", "null|1", "DE|null");
+        assertRead(csv("land,n\n-,1\nDE,-\n", CSV.withNullstr("-")), "land VARCHAR, n BIGINT", "null|1", "DE|null");
     }
 
     @Test
@@ -99,14 +99,16 @@ class CsvValuesTest extends WithFiles {
         Map<String, String> types = Map.of("A", "int", "b", "DECIMAL(4,2)", "c", "BOOLEAN");
         String columns = "a INTEGER, b DECIMAL(4,2), c BOOLEAN";
 
-        assertRead(csv("a;b;c\n007;1,5;Yes\n2,0;12;0\n", CSV.types(types)), columns, "7|1.50|true", "2|12.00|false");
+        assertRead(
+                csv("a;b;c\n007;1,5;Yes\n2,0;12;0\n", CSV.withTypes(types)), columns, "7|1.50|true", "2|12.00|false");
         assertRefused(
-                csv("a,b,c\n1,0.125,t\n", CSV.types(types)),
+                csv("a,b,c\n1,0.125,t\n", CSV.withTypes(types)),
                 "row 2, column 'b'",
                 "'0.125' is not a valid DECIMAL(4,2)");
-        assertRefused(csv("a,b,c\n3000000000,1,t\n", CSV.types(types)), "row 2, column 'a'", "is not a valid INTEGER");
-        assertRefused(csv("x\n1\n", CSV.types(types)), "types names 'A'", "['x']");
-        assertRead(csv(CSV.allVarchar(true)), "x VARCHAR", "1");
+        assertRefused(
+                csv("a,b,c\n3000000000,1,t\n", CSV.withTypes(types)), "row 2, column 'a'", "is not a valid INTEGER");
+        assertRefused(csv("x\n1\n", CSV.withTypes(types)), "types names 'A'", "['x']");
+        assertRead(csv(CSV.withAllVarchar(true)), "x VARCHAR", "1");
     }
 
     @Test
@@ -120,14 +122,14 @@ class CsvValuesTest extends WithFiles {
                 "'unknown' is not a valid BIGINT",
                 "types",
                 "nullstr");
-        assertThat(Sources.facts(csv(CSV.sampleSize(-1))).columns()).hasToString("[k VARCHAR, v VARCHAR]");
+        assertThat(Sources.facts(csv(CSV.withSampleSize(-1))).columns()).hasToString("[k VARCHAR, v VARCHAR]");
     }
 
     @Test
     void aNotationThatTheSampleHasNotShownIsNeverGuessedLater() throws Exception {
-        assertRefused(csv("k;v\nk;1\nk;1.000\n", CSV.sampleSize(1)), "row 3, column 'v'", "'1.000'");
-        assertRefused(csv("k;v\nk;01/01/2024\nk;01/02/2024\n", CSV.sampleSize(1)), "row 3, column 'v'");
-        assertRefused(csv("k;v\nk;2024-01-01\nk;2024-01-01 10:00:00\n", CSV.sampleSize(1)), "row 3, column 'v'");
+        assertRefused(csv("k;v\nk;1\nk;1.000\n", CSV.withSampleSize(1)), "row 3, column 'v'", "'1.000'");
+        assertRefused(csv("k;v\nk;01/01/2024\nk;01/02/2024\n", CSV.withSampleSize(1)), "row 3, column 'v'");
+        assertRefused(csv("k;v\nk;2024-01-01\nk;2024-01-01 10:00:00\n", CSV.withSampleSize(1)), "row 3, column 'v'");
     }
 
     /** @param cells with blanks between them, and {@code _} for a blank in one */

@@ -37,7 +37,7 @@ class JsonSourceTest extends WithFiles {
     void aGivenTypeReadsNumbersInStringsAndAddsAColumn() throws Exception {
         TableSource source = json(
                 "{\"a\": \"1.50\", \"b\": {\"c\": 1}}",
-                JSON.types(Map.of("a", "DECIMAL(3,2)", "b", "JSON", "z", "DATE")));
+                JSON.withTypes(Map.of("a", "DECIMAL(3,2)", "b", "JSON", "z", "DATE")));
 
         assertRead(source, "a DECIMAL(3,2), b JSON, z DATE", "1.50|{\"c\":1}|null");
     }
@@ -54,7 +54,8 @@ class JsonSourceTest extends WithFiles {
         for (Map.Entry<String, String> problem : problems.entrySet()) {
             String text = "{\"n\": 1, \"o\": {\"x\": 1}}\n".repeat(9) + problem.getKey();
 
-            assertRefused(json(text, JSON.sampleSize(2)), 100, "a.json, row 10, " + problem.getValue(), "sample_size");
+            assertRefused(
+                    json(text, JSON.withSampleSize(2)), 100, "a.json, row 10, " + problem.getValue(), "sample_size");
         }
     }
 
@@ -63,7 +64,8 @@ class JsonSourceTest extends WithFiles {
         String text = ("{\"s\": \"" + "x".repeat(10_000) + "\"}\n").repeat(500) + "{\"late\": 1}\n";
 
         assertRefused(json(text, JSON), "'late'", "sample_size");
-        assertThat(Sources.facts(json(text, JSON.sampleSize(20_000))).columns()).hasSize(2);
+        assertThat(Sources.facts(json(text, JSON.withSampleSize(20_000))).columns())
+                .hasSize(2);
     }
 
     @Test

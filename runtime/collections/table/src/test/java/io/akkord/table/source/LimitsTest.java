@@ -56,7 +56,8 @@ class LimitsTest extends WithFiles {
     void aLongRowIsReadIfTheLimitIsRaised() throws Exception {
         String text = "x\n".repeat(2 * MEGABYTE);
 
-        assertThat(Sources.rows(Sources.list(csv("a\n\"" + text + "\"\ny\n", CSV.maxLineSize(5 * MEGABYTE)), MEGABYTE)))
+        assertThat(Sources.rows(
+                        Sources.list(csv("a\n\"" + text + "\"\ny\n", CSV.withMaxLineSize(5 * MEGABYTE)), MEGABYTE)))
                 .map(String::length)
                 .containsExactly(text.length(), 1);
     }

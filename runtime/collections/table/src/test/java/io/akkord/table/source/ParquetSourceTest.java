@@ -79,8 +79,7 @@ class ParquetSourceTest {
     void twoFilesThatDisagreeAreNamed() throws Exception {
         write("a.parquet", "SELECT 1 AS n");
         write("b.parquet", "SELECT 2 AS m");
-        TableSource union = ParquetSource.of(
-                List.of(folder.toString()), ParquetOptions.defaults().unionByName(true));
+        TableSource union = ParquetSource.of(List.of(folder.toString()), ParquetOptions.DEFAULT.withUnionByName(true));
 
         assertThatThrownBy(() -> facts(new ParquetSource(folder.toString())))
                 .hasMessageContainingAll("a.parquet", "b.parquet", "'n'", "'m'", "union_by_name");

@@ -47,7 +47,7 @@ class RandomFilesTest extends WithFiles {
                             .collect(Collectors.joining(end, "", any(random, List.of("", end, end + end))));
             int longestRow = any(random, List.of(100, 1 << 20));
 
-            assertCutAnywhere(csv(text, CSV.maxLineSize(longestRow)), rows, random);
+            assertCutAnywhere(csv(text, CSV.withMaxLineSize(longestRow)), rows, random);
         });
     }
 

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A folder for the files of one table. */
 abstract class WithFiles {
-    static final CsvOptions CSV = CsvOptions.defaults();
-    static final JsonOptions JSON = JsonOptions.defaults();
+    static final CsvOptions CSV = CsvOptions.DEFAULT;
+    static final JsonOptions JSON = JsonOptions.DEFAULT;
 
     @TempDir
     Path folder;

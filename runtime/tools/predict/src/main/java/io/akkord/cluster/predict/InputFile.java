@@ -80,8 +80,6 @@ record InputFile(String text) {
                 types.put(column.name(), isText ? "DOUBLE" : "VARCHAR");
             }
         }
-        return types.isEmpty()
-                ? guessed
-                : tables.csv(text, CsvOptions.defaults().types(types));
+        return types.isEmpty() ? guessed : tables.csv(text, CsvOptions.DEFAULT.withTypes(types));
     }
 }

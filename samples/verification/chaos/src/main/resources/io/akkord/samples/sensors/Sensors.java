@@ -38,7 +38,7 @@ public final class Sensors {
     public static void main(String[] arguments) {
         String directory = arguments[0] + "/";
         Jdbc database =
-                Jdbc.at(arguments[2], JdbcOptions.defaults().user(arguments[3]).passwordFile(directory + "password"));
+                Jdbc.at(arguments[2], JdbcOptions.DEFAULT.withUser(arguments[3]).withPasswordFile(directory + "password"));
         try (Session akkord = Akkord.connect()) {
             RecordStream<Row> unique = Streams.in(akkord)
                     .json(

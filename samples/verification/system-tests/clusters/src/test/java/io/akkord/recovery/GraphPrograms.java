@@ -120,8 +120,10 @@ final class GraphPrograms {
     }
 
     static void statefulObject(Run run) throws IOException {
-        Stateful<Draws> draws =
-                run.session().open(GraphOptions.DEFAULT.withId(run.name())).replayingCalls().stateful("draws", Draws::new);
+        Stateful<Draws> draws = run.session()
+                .open(GraphOptions.DEFAULT.withId(run.name()))
+                .replayingCalls()
+                .stateful("draws", Draws::new);
         List<TaskFuture<String>> calls =
                 List.of(draws.call(Draws::draw), draws.call(Draws::drawAndWait, run.gate()), draws.call(Draws::draw));
         run.gate().note("answered", calls.get(0).await());

@@ -63,7 +63,8 @@ public record CsvSource(FileSet files, TextSettings text, CsvSettings settings, 
         if (given.list("names").isEmpty()) {
             throw GivenOptions.wrong("auto_detect", "false", "true unless columns is given");
         }
-        CsvOptions all = CsvOptions.defaults().delim(',').header(false).skip(0).allVarchar(true);
+        CsvOptions all =
+                CsvOptions.DEFAULT.withDelim(',').withHeader(false).withSkip(0).withAllVarchar(true);
         for (Option option : options.given()) {
             all = all.with(option);
         }

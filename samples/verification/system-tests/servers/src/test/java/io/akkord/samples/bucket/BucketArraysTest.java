@@ -70,7 +70,8 @@ class BucketArraysTest {
 
         assertThat(session.compute(ZarrArrays.saving(chunked(block, 4, 3), url, version)))
                 .isEqualTo(url);
-        session.compute(ZarrArrays.saving(chunked(block, 4, 3), directory.toUri().toString(), version));
+        session.compute(
+                ZarrArrays.saving(chunked(block, 4, 3), directory.toUri().toString(), version));
 
         assertThat(ZarrArrays.open(url).compute(session)).isEqualTo(block);
         assertThat(STORAGE.files(url, 4))
@@ -91,7 +92,7 @@ class BucketArraysTest {
                 .hasStackTraceContaining("Singular");
 
         arrays.writeZarr(chunked(numbers(3, 2), 2, 2), url);
-        assertThatThrownBy(() -> arrays.writeZarr(Create.arange(2), url)).hasMessageContaining("overwriting()");
+        assertThatThrownBy(() -> arrays.writeZarr(Create.arange(2), url)).hasMessageContaining("overwrite()");
         assertThat(arrays.compute(arrays.zarr(url))).isEqualTo(numbers(3, 2));
         arrays.overwrite().writeZarr(Create.arange(2), url);
 

@@ -258,12 +258,13 @@ class JdbcSinkTest {
     @EnumSource
     void wrongSettingsFailWithTheirCauseBeforeAnyRecord(TestDatabase in) throws Exception {
         create(in, "k int, v int");
-        JdbcOptions user = JdbcOptions.defaults().user(TestDatabase.USER);
+        JdbcOptions user = JdbcOptions.DEFAULT.withUser(TestDatabase.USER);
         assertFailsWhileEmpty(jdbc.upsert("tarjet", "k"), "tarjet");
         assertFailsWhileEmpty(jdbc.upsert("target", "kay"), "which has [k, v]");
         assertFailsWhileEmpty(Jdbc.at(in.url(), TestDatabase.login("mistyped")).upsert("target", "k"), "password");
         assertFailsWhileEmpty(Jdbc.at(in.url(), user).upsert("target", "k"), "password");
-        assertFailsWhileEmpty(Jdbc.at(in.url(), user.passwordFile("missing")).upsert("target", "k"), "missing");
+        assertFailsWhileEmpty(
+                Jdbc.at(in.url(), user.withPasswordFile("missing")).upsert("target", "k"), "missing");
         String mistypedUrl = in.url().replace("/streams", "/streams_typo");
         assertFailsWhileEmpty(Jdbc.at(mistypedUrl, in.login()).upsert("target", "k"), "streams_typo");
         assertFailsWhileEmpty(Jdbc.at("jdbc:none:", user).upsert("target", "k"), "put its jar");

@@ -30,7 +30,7 @@ final class SqlServerMock extends org.postgresql.Driver implements AutoCloseable
     }
 
     Jdbc jdbc() {
-        return Jdbc.at(url, JdbcOptions.defaults());
+        return Jdbc.at(url, JdbcOptions.DEFAULT);
     }
 
     @Override

@@ -108,7 +108,7 @@ public enum TestDatabase {
     public static JdbcOptions login(String password) throws IOException {
         Path file = Files.writeString(Files.createTempFile("akkord-password-", ""), password);
         file.toFile().deleteOnExit();
-        return JdbcOptions.defaults().user(USER).passwordFile(file.toString());
+        return JdbcOptions.DEFAULT.withUser(USER).withPasswordFile(file.toString());
     }
 
     Jdbc jdbc() throws IOException, SQLException {

@@ -83,7 +83,7 @@ class DatabaseTypesTest {
             assertThat(tables.jdbc(
                                     POSTGRESQL.url(),
                                     "select * from items",
-                                    POSTGRESQL.login().splitBy(column, 3))
+                                    POSTGRESQL.login().withSplitBy(column, 3))
                             .count())
                     .isEqualTo(3);
         }

@@ -85,7 +85,7 @@ class JdbcTablesTest {
     @Test
     void aSplitQueryGivesEachRowOnce() {
         for (String column : List.of("whole", "exact", "tiny", "day", "moment", "instant", "nothing")) {
-            Table split = read(NUMBERED, login.splitBy(column, 3));
+            Table split = read(NUMBERED, login.withSplitBy(column, 3));
 
             assertThat(Tables.in(akkord)
                             .sql("SELECT count(*), count(DISTINCT i) FROM {0}", split)
@@ -105,8 +105,9 @@ class JdbcTablesTest {
         assertThat(table.select("i").rows()).hasSize(5000);
         assertThat(table.where("i < 10 OR i IN (3001, 4000)").rows()).hasSize(11);
         assertThat(table.limit(2500).rows()).hasSize(2500);
-        assertThat(read(query, login.splitBy("i", 3)).where("i <> 3000").rows()).hasSize(4999);
-        assertThatThrownBy(read(query, login.pushdown(false))::count).hasMessageContaining("division by zero");
+        assertThat(read(query, login.withSplitBy("i", 3)).where("i <> 3000").rows())
+                .hasSize(4999);
+        assertThatThrownBy(read(query, login.withPushdown(false))::count).hasMessageContaining("division by zero");
     }
 
     @Test
@@ -124,7 +125,7 @@ class JdbcTablesTest {
                 "SELECT *, (ARRAY['a', 'B', 'it''s \\ é'])[i % 4] AS word, 'x'::char(3) AS padded, (i / 10.0)::float4 AS rough,"
                         + " i > 9 AS flag, md5('')::uuid AS id FROM (" + NUMBERED + "\n) n";
         Table pushed = read(query, login);
-        Table plain = read(query, login.pushdown(false));
+        Table plain = read(query, login.withPushdown(false));
 
         for (String condition : List.of(
                 "Whole IS NULL OR exact > 12.7135",
@@ -144,7 +145,7 @@ class JdbcTablesTest {
 
     @Test
     void aQueryWithoutRowsHasItsColumns() {
-        Table table = read("SELECT 1 AS n WHERE false", login.splitBy("n", 2));
+        Table table = read("SELECT 1 AS n WHERE false", login.withSplitBy("n", 2));
 
         assertThat(table.schema()).hasToString("[n INTEGER]");
         assertThat(table.rows()).isEmpty();
@@ -153,7 +154,7 @@ class JdbcTablesTest {
     @Test
     void whatDoesNotFitIsNamedAndNotRounded() {
         assertRefused("SELECT 1e-45 AS v", login, "column 'v'", "does not fit into DECIMAL(38,37)", "cast");
-        assertRefused("SELECT 1e-25 AS v", login.pushdown(false), "does not fit into DECIMAL(38,20)");
+        assertRefused("SELECT 1e-25 AS v", login.withPushdown(false), "does not fit into DECIMAL(38,20)");
         assertRefused("SELECT 'NaN'::numeric AS v", login, "column 'v'", "NaN");
     }
 
@@ -162,9 +163,9 @@ class JdbcTablesTest {
         assertRefused("SELECT * FROM missing", login, url, "\"missing\" does not exist");
         assertRefused("SELECT 1 / (3000 - i) FROM generate_series(1, 5000) i", login, "division by zero");
         assertRefused("SELECT lo_create(0)", login, "read-only transaction");
-        assertRefused("SELECT 'a' AS s", login.splitBy("s", 2), "split_by", "numbers, dates or timestamps");
-        assertRefused("SELECT 1", JdbcOptions.defaults().passwordVariable("AKKORD_JDBC_UNSET"), "AKKORD_JDBC_UNSET");
-        assertRefused("SELECT 1", JdbcOptions.defaults().passwordVariable("LANG"), "must begin with AKKORD_JDBC_");
+        assertRefused("SELECT 'a' AS s", login.withSplitBy("s", 2), "split_by", "numbers, dates or timestamps");
+        assertRefused("SELECT 1", JdbcOptions.DEFAULT.withPasswordVariable("AKKORD_JDBC_UNSET"), "AKKORD_JDBC_UNSET");
+        assertRefused("SELECT 1", JdbcOptions.DEFAULT.withPasswordVariable("LANG"), "must begin with AKKORD_JDBC_");
         assertThatThrownBy(() -> Tables.in(akkord).jdbc("jdbc:none:x", "SELECT 1"))
                 .hasMessageContaining("class path of the workers");
     }
@@ -188,9 +189,9 @@ class JdbcTablesTest {
     }
 
     private static JdbcOptions loginBy(String file, String password) throws IOException {
-        return JdbcOptions.defaults()
-                .user(server.access().user())
-                .passwordFile(Files.writeString(directory.resolve(file), password + "\n")
+        return JdbcOptions.DEFAULT
+                .withUser(server.access().user())
+                .withPasswordFile(Files.writeString(directory.resolve(file), password + "\n")
                         .toString());
     }
 

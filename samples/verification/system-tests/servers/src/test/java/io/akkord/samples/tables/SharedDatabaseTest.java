@@ -308,7 +308,7 @@ public class SharedDatabaseTest {
         assertThatThrownBy(() -> one.jdbc(POSTGRESQL.url() + "_typo", "t", POSTGRESQL.login()))
                 .hasMessageContainingAll("streams_typo", "check the name of the database");
         assertThatThrownBy(
-                        () -> one.jdbc(POSTGRESQL.url(), "t", POSTGRESQL.login().user("nobody")))
+                        () -> one.jdbc(POSTGRESQL.url(), "t", POSTGRESQL.login().withUser("nobody")))
                 .hasMessageContaining("check the user");
     }
 
