@@ -1,9 +1,9 @@
 package io.akkord.api;
 
 import io.akkord.api.internal.memory.DiskReserve;
-import io.akkord.api.scratch.ScratchFile;
-import io.akkord.api.scratch.ScratchOutput;
-import io.akkord.api.scratch.ScratchPack;
+import io.akkord.api.internal.scratch.ScratchFile;
+import io.akkord.api.internal.scratch.ScratchOutput;
+import io.akkord.api.internal.scratch.ScratchPack;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.akkord.api;
 
-import io.akkord.api.scratch.Holds;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Holds;
+import io.akkord.api.internal.scratch.Provisions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntSupplier;

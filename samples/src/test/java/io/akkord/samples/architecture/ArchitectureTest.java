@@ -58,14 +58,14 @@ class ArchitectureTest {
     /** Samples and test kits own their JVMs, and so does the command of a node. */
     private static final ArchRule NO_COMMON_POOL = rule(
             ArchitectureTest::usesCommonPool,
-            "io\\.akkord\\.(samples|storage\\.testkit|cluster\\.(process|postgres))\\..*",
+            "io\\.akkord\\.(samples|storage\\.internal\\.testkit|cluster\\.(process|postgres))\\..*",
             "io\\.akkord\\.cluster\\.cli\\.node\\.NodeCommand");
 
     private static final ArchRule NO_EXIT = rule(
             ArchitectureTest::endsJvm,
             "io\\.akkord\\.samples\\..*",
             "io\\.akkord\\.cluster\\.(cli\\.Main|cli\\.node\\.NodeCommand|node\\.WorkerMain|process\\.ClassLoading)",
-            "io\\.akkord\\.storage\\.testkit\\.Tether");
+            "io\\.akkord\\.storage\\.internal\\.testkit\\.Tether");
 
     /**
      * Methods that a pure function cannot call and still be one, by class. Identity hash codes are allowed: they serve to
@@ -289,7 +289,7 @@ class ArchitectureTest {
     void whatWorkersRunOfArraysTouchesNeitherClocksNorRandomNumbers() {
         check(noClasses()
                 .that()
-                .resideInAnyPackage("io.akkord.array.kernel..", "io.akkord.array.tile..")
+                .resideInAnyPackage("io.akkord.array.internal.kernel..", "io.akkord.array.internal.tile..")
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(java.util.Random.class, java.util.Timer.class, java.time.Clock.class));

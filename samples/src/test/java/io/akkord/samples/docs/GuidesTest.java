@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.akkord.Akkord;
 import io.akkord.api.Session;
-import io.akkord.learn.tree.lightgbm.NativeLibrary;
+import io.akkord.learn.tree.internal.lightgbm.NativeLibrary;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

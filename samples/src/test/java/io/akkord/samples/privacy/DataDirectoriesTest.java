@@ -8,7 +8,7 @@ import io.akkord.LocalOptions;
 import io.akkord.api.Session;
 import io.akkord.api.SettingsException;
 import io.akkord.api.Task;
-import io.akkord.api.scratch.ScratchFolder;
+import io.akkord.api.internal.scratch.ScratchFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

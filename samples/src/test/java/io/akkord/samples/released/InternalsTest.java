@@ -3,33 +3,23 @@ package io.akkord.samples.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Users can tell the API from internals, by the name of a package and by the Javadoc. */
 class InternalsTest {
 
-    private static final Path OLDER_PACKAGES = Path.of("src/test/resources/unmarked-internal-packages.txt");
-
     @Test
-    void newPackagesBelowTheApiAreApiOrAreNamedInternal() throws IOException {
+    void packagesBelowTheApiAreApiOrAreNamedInternal() {
         List<String> unmarked = Classes.all()
                 .map(JavaClass::getPackageName)
                 .distinct()
                 .filter(name -> isBelowApi(name) && !PublicSurface.isApiPackage(name))
                 .filter(name -> !List.of(name.split("\\.")).contains("internal"))
                 .toList();
-        List<String> older = Files.readAllLines(OLDER_PACKAGES).stream()
-                .filter(line -> !line.startsWith("#"))
-                .toList();
         assertThat(unmarked)
-                .as(
-                        "a new package that is not API needs \"internal\" in its name; one that is gone leaves %s",
-                        OLDER_PACKAGES)
-                .containsExactlyInAnyOrderElementsOf(older);
+                .as("a package that is not API needs \"internal\" in its name")
+                .isEmpty();
     }
 
     @Test

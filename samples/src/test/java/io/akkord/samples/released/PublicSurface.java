@@ -98,6 +98,7 @@ public final class PublicSurface {
         lines.add(name + ": " + type.toGenericString().replaceAll(FREE, "").replace(" " + name, ""));
         Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()))
                 .filter(each -> each != Object.class && isReachable(each) && !isExperimental(each))
+                .filter(each -> !each.getName().contains(".internal."))
                 .forEach(each -> lines.add(name + ": is a " + each.getName()));
         members(type)
                 .filter(member -> isOpen(member.getModifiers()) && !member.isSynthetic())

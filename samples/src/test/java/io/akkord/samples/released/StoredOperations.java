@@ -4,7 +4,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import io.akkord.api.Operation;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.naming.StableNames;
-import io.akkord.stream.plan.Head;
+import io.akkord.stream.internal.plan.Head;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

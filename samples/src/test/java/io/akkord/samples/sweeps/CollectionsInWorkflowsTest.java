@@ -13,7 +13,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Sharing;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
-import io.akkord.api.scratch.ScratchFolder;
+import io.akkord.api.internal.scratch.ScratchFolder;
 import io.akkord.array.Chunked;
 import io.akkord.array.ChunkedArrays;
 import io.akkord.array.Create;

@@ -4,7 +4,7 @@ import io.akkord.image.Image;
 import io.akkord.image.raster.Raster;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.onnx.OnnxNetwork;
-import io.akkord.learn.onnx.format.OnnxWriter;
+import io.akkord.learn.onnx.internal.format.OnnxWriter;
 import io.akkord.learn.vision.Decoder;
 import io.akkord.learn.vision.ImageModel;
 import io.akkord.learn.vision.Label;

@@ -7,7 +7,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.storage.Storage;
-import io.akkord.storage.testkit.MockS3;
+import io.akkord.storage.internal.testkit.MockS3;
 import io.akkord.table.DeltaTable;
 import io.akkord.table.Table;
 import io.akkord.table.TableWriter;

@@ -1,6 +1,6 @@
 package io.akkord.samples.sweeps;
 
-import io.akkord.api.scratch.ScratchFolder;
+import io.akkord.api.internal.scratch.ScratchFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.TestSession;
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.bag.Bags;
 import io.akkord.image.Image;
 import io.akkord.learn.vision.ImageModel;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.Sweep;
 import io.akkord.api.Session;
-import io.akkord.storage.testkit.MockS3;
+import io.akkord.storage.internal.testkit.MockS3;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import io.akkord.table.schema.TableException;

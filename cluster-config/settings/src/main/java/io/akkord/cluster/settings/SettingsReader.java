@@ -5,7 +5,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.SettingsException;
 import io.akkord.api.Sharing;
 import io.akkord.api.internal.os.OperatingSystem;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.cluster.discovery.Discovery;
 import io.akkord.cluster.tls.SecretFile;
 import io.akkord.cluster.tls.TlsMaterial;

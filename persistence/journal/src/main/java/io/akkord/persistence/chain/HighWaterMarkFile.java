@@ -1,6 +1,6 @@
 package io.akkord.persistence.chain;
 
-import io.akkord.api.scratch.Fsync;
+import io.akkord.api.internal.scratch.Fsync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -4,7 +4,7 @@ import io.akkord.api.internal.DaemonThreads;
 import io.akkord.api.internal.os.OpenFiles;
 import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.api.internal.os.Procfs;
-import io.akkord.api.scratch.FileClaim;
+import io.akkord.api.internal.scratch.FileClaim;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.chain.HighWaterMarkFiles;
 import io.akkord.persistence.store.JournalOpenElsewhereException;

@@ -4,7 +4,7 @@ import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.StoredName;
-import io.akkord.storage.store.Concurrently;
+import io.akkord.storage.internal.store.Concurrently;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.akkord.persistence.manage;
 
 import io.akkord.api.internal.os.OwnerOnly;
-import io.akkord.api.scratch.Fsync;
+import io.akkord.api.internal.scratch.Fsync;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.leveldb.LevelDbJournalReader;

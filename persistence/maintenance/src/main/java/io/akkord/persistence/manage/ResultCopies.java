@@ -1,7 +1,7 @@
 package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
-import io.akkord.api.scratch.ScratchFile;
+import io.akkord.api.internal.scratch.ScratchFile;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.ResultBytes;
 import io.akkord.persistence.store.GraphHistories;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.api.scratch.FileClaim;
+import io.akkord.api.internal.scratch.FileClaim;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.ledger.LedgerNode;
 import io.akkord.persistence.schema.SampleEvents;

@@ -1,7 +1,7 @@
 package io.akkord.persistence.outbox;
 
 import io.akkord.api.GraphId;
-import io.akkord.api.scratch.Fsync;
+import io.akkord.api.internal.scratch.Fsync;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresProblems;

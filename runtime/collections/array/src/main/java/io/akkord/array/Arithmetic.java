@@ -1,8 +1,8 @@
 package io.akkord.array;
 
-import io.akkord.array.expr.Expressions;
-import io.akkord.array.expr.Node;
-import io.akkord.array.tile.Op;
+import io.akkord.array.internal.expr.Expressions;
+import io.akkord.array.internal.expr.Node;
+import io.akkord.array.internal.tile.Op;
 
 /**
  * Provides lazy elementwise arithmetic and comparisons with NumPy's broadcasting rules. As in NumPy 2, an integer

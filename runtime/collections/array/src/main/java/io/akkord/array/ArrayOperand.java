@@ -1,6 +1,6 @@
 package io.akkord.array;
 
-import io.akkord.array.expr.Node;
+import io.akkord.array.internal.expr.Node;
 
 /** What the families of operations on {@link Chunked} share. */
 sealed interface ArrayOperand

@@ -2,13 +2,13 @@ package io.akkord.array;
 
 import io.akkord.api.Operation1;
 import io.akkord.api.Task;
-import io.akkord.array.expr.Broadcasting;
-import io.akkord.array.expr.ElementwiseNode;
-import io.akkord.array.expr.Expressions;
-import io.akkord.array.expr.Joining;
-import io.akkord.array.expr.Node;
-import io.akkord.array.kernel.Rearrangement;
-import io.akkord.array.tile.Op;
+import io.akkord.array.internal.expr.Broadcasting;
+import io.akkord.array.internal.expr.ElementwiseNode;
+import io.akkord.array.internal.expr.Expressions;
+import io.akkord.array.internal.expr.Joining;
+import io.akkord.array.internal.expr.Node;
+import io.akkord.array.internal.kernel.Rearrangement;
+import io.akkord.array.internal.tile.Op;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.akkord.array;
 
 import io.akkord.api.internal.UnicodeText;
-import io.akkord.array.expr.Lowering;
-import io.akkord.array.expr.Node;
+import io.akkord.array.internal.expr.Lowering;
+import io.akkord.array.internal.expr.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.akkord.array;
 
-import io.akkord.array.expr.Expressions;
-import io.akkord.array.expr.Joining;
-import io.akkord.array.expr.Mapping;
-import io.akkord.array.expr.Node;
+import io.akkord.array.internal.expr.Expressions;
+import io.akkord.array.internal.expr.Joining;
+import io.akkord.array.internal.expr.Mapping;
+import io.akkord.array.internal.expr.Node;
 import java.util.Arrays;
 import java.util.List;
 

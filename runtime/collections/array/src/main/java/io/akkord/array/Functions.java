@@ -1,7 +1,7 @@
 package io.akkord.array;
 
-import io.akkord.array.expr.Expressions;
-import io.akkord.array.tile.Op;
+import io.akkord.array.internal.expr.Expressions;
+import io.akkord.array.internal.tile.Op;
 
 /**
  * Provides lazy elementwise functions. Integers are converted to doubles for functions whose results can be fractional.

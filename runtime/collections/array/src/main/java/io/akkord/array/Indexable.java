@@ -1,12 +1,12 @@
 package io.akkord.array;
 
 import io.akkord.api.Session;
-import io.akkord.array.expr.Joining;
-import io.akkord.array.expr.Masking;
-import io.akkord.array.expr.Node;
-import io.akkord.array.expr.Slicing;
-import io.akkord.array.expr.Taking;
-import io.akkord.array.kernel.Masks;
+import io.akkord.array.internal.expr.Joining;
+import io.akkord.array.internal.expr.Masking;
+import io.akkord.array.internal.expr.Node;
+import io.akkord.array.internal.expr.Slicing;
+import io.akkord.array.internal.expr.Taking;
+import io.akkord.array.internal.kernel.Masks;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

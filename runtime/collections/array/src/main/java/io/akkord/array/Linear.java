@@ -1,9 +1,9 @@
 package io.akkord.array;
 
-import io.akkord.array.expr.Diagonals;
-import io.akkord.array.expr.Factoring;
-import io.akkord.array.expr.Node;
-import io.akkord.array.expr.TallSkinny;
+import io.akkord.array.internal.expr.Diagonals;
+import io.akkord.array.internal.expr.Factoring;
+import io.akkord.array.internal.expr.Node;
+import io.akkord.array.internal.expr.TallSkinny;
 import java.util.Arrays;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package io.akkord.array;
 
 import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
-import io.akkord.array.expr.Joining;
-import io.akkord.array.expr.Mapping;
-import io.akkord.array.expr.Node;
-import io.akkord.array.expr.Taking;
+import io.akkord.array.internal.expr.Joining;
+import io.akkord.array.internal.expr.Mapping;
+import io.akkord.array.internal.expr.Node;
+import io.akkord.array.internal.expr.Taking;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.akkord.array;
 
 import io.akkord.api.Task;
-import io.akkord.array.expr.Lowering;
-import io.akkord.array.expr.Node;
+import io.akkord.array.internal.expr.Lowering;
+import io.akkord.array.internal.expr.Node;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;

@@ -1,9 +1,9 @@
 package io.akkord.array;
 
-import io.akkord.array.expr.Contracting;
-import io.akkord.array.expr.Diagonals;
-import io.akkord.array.expr.Joining;
-import io.akkord.array.expr.Node;
+import io.akkord.array.internal.expr.Contracting;
+import io.akkord.array.internal.expr.Diagonals;
+import io.akkord.array.internal.expr.Joining;
+import io.akkord.array.internal.expr.Node;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,8 +1,8 @@
 package io.akkord.array;
 
-import io.akkord.array.expr.ElementwiseNode;
-import io.akkord.array.expr.Expressions;
-import io.akkord.array.tile.Op;
+import io.akkord.array.internal.expr.ElementwiseNode;
+import io.akkord.array.internal.expr.Expressions;
+import io.akkord.array.internal.tile.Op;
 
 /**
  * Generates reproducible lazy arrays of random numbers.

@@ -1,11 +1,11 @@
 package io.akkord.array;
 
-import io.akkord.array.expr.Expressions;
-import io.akkord.array.expr.Joining;
-import io.akkord.array.expr.Node;
-import io.akkord.array.expr.Reducing;
-import io.akkord.array.kernel.Reduction;
-import io.akkord.array.tile.Op;
+import io.akkord.array.internal.expr.Expressions;
+import io.akkord.array.internal.expr.Joining;
+import io.akkord.array.internal.expr.Node;
+import io.akkord.array.internal.expr.Reducing;
+import io.akkord.array.internal.kernel.Reduction;
+import io.akkord.array.internal.tile.Op;
 
 /**
  * Provides lazy reductions over the given axes, or over all axes if none is given. Negative axes count from the end.

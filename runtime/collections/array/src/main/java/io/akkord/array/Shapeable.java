@@ -1,8 +1,8 @@
 package io.akkord.array;
 
-import io.akkord.array.expr.Joining;
-import io.akkord.array.expr.Reshaping;
-import io.akkord.array.expr.TransposeNode;
+import io.akkord.array.internal.expr.Joining;
+import io.akkord.array.internal.expr.Reshaping;
+import io.akkord.array.internal.expr.TransposeNode;
 import java.util.Arrays;
 
 /** Provides lazy operations that change the shape or the axis order of an array. */

@@ -1,11 +1,11 @@
 package io.akkord.array;
 
-import io.akkord.array.expr.Cumulating;
-import io.akkord.array.expr.Expressions;
-import io.akkord.array.expr.Joining;
-import io.akkord.array.expr.Node;
-import io.akkord.array.expr.OrderStatistics;
-import io.akkord.array.kernel.Reduction;
+import io.akkord.array.internal.expr.Cumulating;
+import io.akkord.array.internal.expr.Expressions;
+import io.akkord.array.internal.expr.Joining;
+import io.akkord.array.internal.expr.Node;
+import io.akkord.array.internal.expr.OrderStatistics;
+import io.akkord.array.internal.kernel.Reduction;
 import java.util.Arrays;
 
 /** Provides lazy cumulative operations, sorting, percentiles, histograms and correlations. */

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.internal.Surroundings;
-import io.akkord.array.store.Stack;
-import io.akkord.array.store.StagedZarr;
-import io.akkord.array.store.Zarr;
-import io.akkord.array.store.ZarrMeta;
+import io.akkord.array.internal.store.Stack;
+import io.akkord.array.internal.store.StagedZarr;
+import io.akkord.array.internal.store.Zarr;
+import io.akkord.array.internal.store.ZarrMeta;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.storage.Storage;
 import java.io.IOException;

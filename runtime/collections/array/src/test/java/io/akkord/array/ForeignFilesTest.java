@@ -3,7 +3,7 @@ package io.akkord.array;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.array.store.Npy;
+import io.akkord.array.internal.store.Npy;
 import io.akkord.execution.inline.InlineSession;
 import java.io.IOException;
 import java.net.URISyntaxException;

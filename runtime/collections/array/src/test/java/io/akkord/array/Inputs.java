@@ -1,6 +1,6 @@
 package io.akkord.array;
 
-import io.akkord.array.store.Npz;
+import io.akkord.array.internal.store.Npz;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;

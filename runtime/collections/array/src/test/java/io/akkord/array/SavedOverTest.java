@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Task;
-import io.akkord.array.store.Npy;
+import io.akkord.array.internal.store.Npy;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;

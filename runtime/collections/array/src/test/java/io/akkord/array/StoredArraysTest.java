@@ -3,9 +3,9 @@ package io.akkord.array;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.array.store.Npy;
-import io.akkord.array.store.Zarr;
-import io.akkord.array.store.ZarrMeta;
+import io.akkord.array.internal.store.Npy;
+import io.akkord.array.internal.store.Zarr;
+import io.akkord.array.internal.store.ZarrMeta;
 import io.akkord.execution.inline.InlineSession;
 import java.io.IOException;
 import java.io.OutputStream;

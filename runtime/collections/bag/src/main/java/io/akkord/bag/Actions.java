@@ -3,7 +3,7 @@ package io.akkord.bag;
 import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Task;
-import io.akkord.bag.plan.BagPlan;
+import io.akkord.bag.internal.plan.BagPlan;
 import io.akkord.storage.StoredFile;
 import java.util.List;
 import java.util.Optional;

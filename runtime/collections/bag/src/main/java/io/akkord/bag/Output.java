@@ -2,8 +2,8 @@ package io.akkord.bag;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.GraphFeature;
-import io.akkord.bag.file.InputListing;
-import io.akkord.bag.file.LineWriter;
+import io.akkord.bag.internal.file.InputListing;
+import io.akkord.bag.internal.file.LineWriter;
 import io.akkord.storage.Compression;
 import io.akkord.storage.OutputFolder;
 import java.util.List;

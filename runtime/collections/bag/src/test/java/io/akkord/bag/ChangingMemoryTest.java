@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.memory.MemoryBudget;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.bag.value.Pair;
 import java.util.ArrayList;
 import java.util.Collections;

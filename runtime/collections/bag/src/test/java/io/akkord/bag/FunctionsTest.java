@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.memory.MemoryBudget;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.bag.value.Pair;
 import java.io.IOException;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.akkord.image;
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
-import io.akkord.storage.store.Guard;
+import io.akkord.storage.internal.store.Guard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -2,7 +2,7 @@ package io.akkord.image;
 
 import io.akkord.api.Operation1;
 import io.akkord.api.internal.DaemonThreads;
-import io.akkord.bag.flow.Feed;
+import io.akkord.bag.internal.flow.Feed;
 import io.akkord.image.internal.EncodedImage;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;

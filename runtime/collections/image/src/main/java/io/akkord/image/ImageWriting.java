@@ -6,7 +6,7 @@ import io.akkord.api.internal.TaskSearch;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.store.Location;
+import io.akkord.storage.internal.store.Location;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Mask;
 import io.akkord.image.raster.Raster;
 import io.akkord.storage.Storage;
-import io.akkord.storage.testkit.Warnings;
+import io.akkord.storage.internal.testkit.Warnings;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;

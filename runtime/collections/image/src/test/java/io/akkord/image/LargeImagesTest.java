@@ -11,7 +11,7 @@ import io.akkord.array.Create;
 import io.akkord.array.DType;
 import io.akkord.array.ZarrArrays;
 import io.akkord.execution.inline.InlineSession;
-import io.akkord.image.kernel.Kernel;
+import io.akkord.image.internal.kernel.Kernel;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.ImageStep.ColourSpace;

@@ -1,7 +1,7 @@
 package io.akkord.image;
 
-import io.akkord.image.kernel.Kernel;
-import io.akkord.image.kernel.Picture;
+import io.akkord.image.internal.kernel.Kernel;
+import io.akkord.image.internal.kernel.Picture;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
 import java.util.Optional;

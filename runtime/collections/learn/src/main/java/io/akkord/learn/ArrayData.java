@@ -1,12 +1,12 @@
 package io.akkord.learn;
 
-import io.akkord.learn.convert.Slices;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.internal.convert.Slices;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

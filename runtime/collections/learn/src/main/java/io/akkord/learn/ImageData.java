@@ -2,7 +2,6 @@ package io.akkord.learn;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.GraphFeature;
-import io.akkord.learn.convert.ImageFiles;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
@@ -10,6 +9,7 @@ import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Stored;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.internal.convert.ImageFiles;
 import io.akkord.learn.onnx.Embedding;
 import io.akkord.learn.onnx.internal.LayerFeatures;
 import io.akkord.learn.onnx.internal.LayerSource;

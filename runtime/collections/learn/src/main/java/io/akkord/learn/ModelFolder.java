@@ -1,7 +1,7 @@
 package io.akkord.learn;
 
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.fitting.Digests;
+import io.akkord.learn.internal.fitting.Digests;
 import io.akkord.storage.Listing;
 import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;

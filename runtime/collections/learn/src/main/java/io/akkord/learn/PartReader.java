@@ -3,7 +3,7 @@ package io.akkord.learn;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.array.Block;
-import io.akkord.array.store.Npy;
+import io.akkord.array.internal.store.Npy;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;

@@ -2,12 +2,12 @@ package io.akkord.learn;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.akkord.learn.convert.ModelParts;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Transform;
-import io.akkord.learn.fitting.Digests;
-import io.akkord.learn.fitting.Exportable;
+import io.akkord.learn.internal.convert.ModelParts;
+import io.akkord.learn.internal.fitting.Digests;
+import io.akkord.learn.internal.fitting.Exportable;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;
 import io.akkord.learn.onnx.internal.SavedPreprocessing;

@@ -1,19 +1,19 @@
 package io.akkord.learn;
 
 import io.akkord.api.Task;
-import io.akkord.learn.convert.LargeIntegers;
-import io.akkord.learn.convert.SortedExamples;
-import io.akkord.learn.convert.TableExamples;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.SplitKey;
 import io.akkord.learn.data.Stored;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.internal.convert.LargeIntegers;
+import io.akkord.learn.internal.convert.SortedExamples;
+import io.akkord.learn.internal.convert.TableExamples;
 import io.akkord.table.Table;
-import io.akkord.table.engine.Partition;
-import io.akkord.table.engine.Rows;
-import io.akkord.table.query.Query;
-import io.akkord.table.value.Names;
+import io.akkord.table.internal.engine.Partition;
+import io.akkord.table.internal.engine.Rows;
+import io.akkord.table.internal.query.Query;
+import io.akkord.table.internal.value.Names;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

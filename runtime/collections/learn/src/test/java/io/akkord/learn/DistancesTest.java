@@ -9,7 +9,7 @@ import io.akkord.api.Task;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.learn.cluster.Clusters;
 import io.akkord.learn.cluster.KMeans;
-import io.akkord.learn.cluster.lloyd.Lloyd;
+import io.akkord.learn.cluster.internal.lloyd.Lloyd;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;

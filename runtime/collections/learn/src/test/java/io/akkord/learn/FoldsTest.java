@@ -26,7 +26,7 @@ import io.akkord.learn.svm.LinearSvm;
 import io.akkord.learn.svm.Svm;
 import io.akkord.learn.tree.Boosting;
 import io.akkord.learn.tree.Forest;
-import io.akkord.storage.testkit.Warnings;
+import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import java.time.Duration;

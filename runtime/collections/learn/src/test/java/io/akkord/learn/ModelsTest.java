@@ -22,7 +22,7 @@ import io.akkord.learn.model.Predictions;
 import io.akkord.learn.prepare.Prepare;
 import io.akkord.learn.prepare.Steps;
 import io.akkord.learn.tree.Boosting;
-import io.akkord.storage.testkit.Warnings;
+import io.akkord.storage.internal.testkit.Warnings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -40,7 +40,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
+@EnabledIf(
+        value = "io.akkord.learn.tree.internal.lightgbm.NativeLibrary#loads",
+        disabledReason = "LightGBM lacks OpenMP")
 class ModelsTest {
 
     private static final Rows ROWS = rows();

@@ -1,6 +1,6 @@
 package io.akkord.learn;
 
-import io.akkord.storage.testkit.PythonScript;
+import io.akkord.storage.internal.testkit.PythonScript;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 

@@ -2,7 +2,7 @@ package io.akkord.stream;
 
 import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
-import io.akkord.bag.flow.Narrow;
+import io.akkord.bag.internal.flow.Narrow;
 import io.akkord.bag.value.Pair;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.operator.ArrivalOrder;
@@ -11,8 +11,8 @@ import io.akkord.stream.internal.operator.LatestJoin;
 import io.akkord.stream.internal.operator.Processing;
 import io.akkord.stream.internal.operator.StateMapping;
 import io.akkord.stream.internal.operator.TimeJoin;
+import io.akkord.stream.internal.plan.Head;
 import io.akkord.stream.internal.state.DeclaredTypes;
-import io.akkord.stream.plan.Head;
 import io.akkord.stream.process.ProcessFunction;
 import io.akkord.stream.value.Window;
 import io.akkord.stream.value.WindowResult;

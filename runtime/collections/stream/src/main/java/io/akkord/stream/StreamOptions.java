@@ -3,7 +3,7 @@ package io.akkord.stream;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.internal.job.Pipeline;
 import io.akkord.stream.internal.job.Settings;
-import io.akkord.stream.plan.Rules;
+import io.akkord.stream.internal.plan.Rules;
 import io.akkord.stream.value.SetAside;
 import java.time.Duration;
 import java.util.List;

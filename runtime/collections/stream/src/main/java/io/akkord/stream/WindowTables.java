@@ -3,10 +3,10 @@ package io.akkord.stream;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
-import io.akkord.stream.sql.WindowQuery;
+import io.akkord.stream.internal.sql.WindowQuery;
 import io.akkord.stream.value.StreamException;
+import io.akkord.table.internal.value.TypeInference;
 import io.akkord.table.schema.Column;
-import io.akkord.table.value.TypeInference;
 import java.util.List;
 import java.util.Objects;
 

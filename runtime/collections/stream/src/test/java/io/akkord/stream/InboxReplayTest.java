@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.storage.testkit.Warnings;
+import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.stream.file.SourceReader;
 import io.akkord.stream.inbox.Inbox;
 import io.akkord.stream.inbox.Segments;

@@ -2,8 +2,8 @@ package io.akkord.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.stream.round.Release03;
-import io.akkord.stream.round.StoredEntries;
+import io.akkord.stream.internal.round.Release03;
+import io.akkord.stream.internal.round.StoredEntries;
 import io.akkord.stream.value.Window;
 import java.io.IOException;
 import java.time.Duration;

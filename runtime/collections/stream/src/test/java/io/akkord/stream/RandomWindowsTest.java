@@ -2,7 +2,7 @@ package io.akkord.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.stream.round.Release03;
+import io.akkord.stream.internal.round.Release03;
 import io.akkord.stream.value.WindowResult;
 import io.akkord.stream.value.WindowResult.Timing;
 import java.time.Duration;

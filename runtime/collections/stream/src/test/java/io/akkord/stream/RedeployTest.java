@@ -7,7 +7,7 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.TaskFailedException;
 import io.akkord.bag.value.Pair;
-import io.akkord.storage.testkit.Warnings;
+import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.stream.file.Folder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.internal.stream.PauseFence;
 import io.akkord.bag.value.Pair;
-import io.akkord.stream.round.Series;
+import io.akkord.stream.internal.round.Series;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -3,7 +3,7 @@ package io.akkord.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.storage.testkit.Warnings;
+import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.file.Folder;
 import io.akkord.stream.file.JsonFiles;

@@ -3,11 +3,11 @@ package io.akkord.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.storage.testkit.Warnings;
+import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.BatchingSink;
 import io.akkord.stream.connect.Sink;
-import io.akkord.stream.round.Release03;
+import io.akkord.stream.internal.round.Release03;
 import io.akkord.stream.value.SetAside;
 import java.io.IOException;
 import java.time.Duration;

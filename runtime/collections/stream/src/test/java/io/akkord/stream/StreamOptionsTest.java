@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.file.JsonFiles;
-import io.akkord.stream.plan.Rules;
+import io.akkord.stream.internal.plan.Rules;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

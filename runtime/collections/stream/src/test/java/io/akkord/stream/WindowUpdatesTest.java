@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.bag.value.Pair;
-import io.akkord.storage.testkit.Warnings;
+import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.stream.connect.BatchingSink;
 import io.akkord.stream.file.JsonFiles;
 import io.akkord.stream.value.SetAside;

@@ -1,11 +1,11 @@
 package io.akkord.table;
 
 import io.akkord.api.internal.UnicodeText;
-import io.akkord.table.engine.Binding;
-import io.akkord.table.query.ColumnUse;
-import io.akkord.table.query.Relation;
+import io.akkord.table.internal.engine.Binding;
+import io.akkord.table.internal.query.ColumnUse;
+import io.akkord.table.internal.query.Relation;
+import io.akkord.table.internal.value.Parameter;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.Parameter;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,15 +1,15 @@
 package io.akkord.table;
 
 import io.akkord.api.GraphId;
-import io.akkord.table.engine.Partition;
-import io.akkord.table.query.KeptPartitions;
-import io.akkord.table.query.Origin;
-import io.akkord.table.query.Outputs;
-import io.akkord.table.query.Query;
-import io.akkord.table.query.Relation;
-import io.akkord.table.query.Runner;
-import io.akkord.table.source.TableFacts;
-import io.akkord.table.value.Extent;
+import io.akkord.table.internal.engine.Partition;
+import io.akkord.table.internal.query.KeptPartitions;
+import io.akkord.table.internal.query.Origin;
+import io.akkord.table.internal.query.Outputs;
+import io.akkord.table.internal.query.Query;
+import io.akkord.table.internal.query.Relation;
+import io.akkord.table.internal.query.Runner;
+import io.akkord.table.internal.source.TableFacts;
+import io.akkord.table.internal.value.Extent;
 import java.util.List;
 import java.util.stream.Stream;
 

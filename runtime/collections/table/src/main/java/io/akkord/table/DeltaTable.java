@@ -2,7 +2,7 @@ package io.akkord.table;
 
 import io.akkord.table.format.DeltaCommit;
 import io.akkord.table.internal.lakewrite.DeltaWrites;
-import io.akkord.table.query.Runner;
+import io.akkord.table.internal.query.Runner;
 import io.akkord.table.schema.TableException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.akkord.table;
 
-import io.akkord.table.query.Derivation;
-import io.akkord.table.query.Derivation.Shaped;
-import io.akkord.table.query.Heading.SourceColumns;
-import io.akkord.table.query.Relation;
+import io.akkord.table.internal.query.Derivation;
+import io.akkord.table.internal.query.Derivation.Shaped;
+import io.akkord.table.internal.query.Heading.SourceColumns;
+import io.akkord.table.internal.query.Relation;
 import io.akkord.table.schema.TableException;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.akkord.table;
 
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;

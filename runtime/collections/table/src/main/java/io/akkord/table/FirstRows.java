@@ -1,13 +1,13 @@
 package io.akkord.table;
 
 import io.akkord.api.Task;
-import io.akkord.table.query.Outputs;
-import io.akkord.table.query.Query;
-import io.akkord.table.query.Relation;
-import io.akkord.table.query.Runner;
+import io.akkord.table.internal.query.Outputs;
+import io.akkord.table.internal.query.Query;
+import io.akkord.table.internal.query.Relation;
+import io.akkord.table.internal.query.Runner;
+import io.akkord.table.internal.value.Batch;
+import io.akkord.table.internal.value.Names;
 import io.akkord.table.schema.Column;
-import io.akkord.table.value.Batch;
-import io.akkord.table.value.Names;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

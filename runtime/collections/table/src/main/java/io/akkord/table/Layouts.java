@@ -3,11 +3,11 @@ package io.akkord.table;
 import io.akkord.api.CurrentSession;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.internal.Recorded;
-import io.akkord.table.plan.Layout;
-import io.akkord.table.plan.exchange.Stages;
-import io.akkord.table.query.Query;
-import io.akkord.table.query.Relation;
-import io.akkord.table.value.Names;
+import io.akkord.table.internal.plan.Layout;
+import io.akkord.table.internal.plan.exchange.Stages;
+import io.akkord.table.internal.query.Query;
+import io.akkord.table.internal.query.Relation;
+import io.akkord.table.internal.value.Names;
 import java.util.List;
 
 /** Makes tables that have the same rows in other partitions. */

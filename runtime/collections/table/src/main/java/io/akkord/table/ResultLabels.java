@@ -2,12 +2,12 @@ package io.akkord.table;
 
 import io.akkord.api.Internal;
 import io.akkord.api.Task;
-import io.akkord.table.engine.Binding;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.engine.Workspace;
-import io.akkord.table.function.MacroBinding.TableSchema;
-import io.akkord.table.query.Relation;
-import io.akkord.table.value.Names;
+import io.akkord.table.internal.engine.Binding;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.engine.Workspace;
+import io.akkord.table.internal.function.MacroBinding.TableSchema;
+import io.akkord.table.internal.query.Relation;
+import io.akkord.table.internal.value.Names;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;

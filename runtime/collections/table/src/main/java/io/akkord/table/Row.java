@@ -1,9 +1,9 @@
 package io.akkord.table;
 
-import io.akkord.table.engine.Sql;
-import io.akkord.table.value.NamedValues;
-import io.akkord.table.value.Names;
-import io.akkord.table.value.ToJava;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.value.NamedValues;
+import io.akkord.table.internal.value.Names;
+import io.akkord.table.internal.value.ToJava;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.akkord.table;
 
 import io.akkord.api.internal.TextColumns;
+import io.akkord.table.internal.value.Printable;
+import io.akkord.table.internal.value.SqlType;
 import io.akkord.table.schema.Column;
-import io.akkord.table.value.Printable;
-import io.akkord.table.value.SqlType;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;

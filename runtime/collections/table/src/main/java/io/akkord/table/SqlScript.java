@@ -1,7 +1,7 @@
 package io.akkord.table;
 
+import io.akkord.table.internal.source.sql.SqlTokens;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.sql.SqlTokens;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.akkord.table;
 
-import io.akkord.table.engine.Sql;
-import io.akkord.table.query.ColumnUse;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.query.ColumnUse;
+import io.akkord.table.internal.value.SqlType;
 import io.akkord.table.schema.Column;
-import io.akkord.table.value.SqlType;
 import java.util.List;
 
 /** The query of {@link Table#describe}: aggregates that partitions can share, in one row, which is then turned into many. */

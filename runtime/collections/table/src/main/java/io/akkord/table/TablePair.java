@@ -1,12 +1,12 @@
 package io.akkord.table;
 
-import io.akkord.table.engine.Sql;
-import io.akkord.table.query.ColumnUse;
-import io.akkord.table.query.SchemaCache;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.query.ColumnUse;
+import io.akkord.table.internal.query.SchemaCache;
+import io.akkord.table.internal.value.Names;
+import io.akkord.table.internal.value.SqlType;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.Names;
-import io.akkord.table.value.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

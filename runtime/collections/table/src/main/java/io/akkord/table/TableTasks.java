@@ -1,11 +1,11 @@
 package io.akkord.table;
 
 import io.akkord.api.Task;
-import io.akkord.table.query.Outputs;
-import io.akkord.table.query.Query;
-import io.akkord.table.value.Batch;
-import io.akkord.table.value.Names;
-import io.akkord.table.value.RecordSink;
+import io.akkord.table.internal.query.Outputs;
+import io.akkord.table.internal.query.Query;
+import io.akkord.table.internal.value.Batch;
+import io.akkord.table.internal.value.Names;
+import io.akkord.table.internal.value.RecordSink;
 import java.util.List;
 import java.util.Objects;
 

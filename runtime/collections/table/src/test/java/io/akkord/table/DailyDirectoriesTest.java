@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
-import io.akkord.storage.testkit.MockS3;
+import io.akkord.storage.internal.testkit.MockS3;
 import io.akkord.table.format.ParquetOptions;
 import io.akkord.table.schema.OutputFormat;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static io.akkord.table.Workbooks.styled;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.storage.testkit.PythonScript;
+import io.akkord.storage.internal.testkit.PythonScript;
 import io.akkord.table.format.ExcelOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;

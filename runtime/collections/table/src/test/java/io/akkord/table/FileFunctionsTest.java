@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Provisions;
-import io.akkord.table.source.ConfiguredSource;
-import io.akkord.table.source.GivenOptions;
-import io.akkord.table.source.TableSource;
-import io.akkord.table.source.sql.FileReferences;
+import io.akkord.api.internal.scratch.Provisions;
+import io.akkord.table.internal.source.ConfiguredSource;
+import io.akkord.table.internal.source.GivenOptions;
+import io.akkord.table.internal.source.TableSource;
+import io.akkord.table.internal.source.sql.FileReferences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static io.akkord.table.Exprs.right;
 import static io.akkord.table.Exprs.using;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.table.engine.Sql;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.engine.Workspace;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;

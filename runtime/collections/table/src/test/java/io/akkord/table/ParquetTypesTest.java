@@ -3,9 +3,9 @@ package io.akkord.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.storage.testkit.PythonScript;
-import io.akkord.table.engine.Workspace;
+import io.akkord.storage.internal.testkit.PythonScript;
 import io.akkord.table.format.ParquetOptions;
+import io.akkord.table.internal.engine.Workspace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.akkord.table;
 
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.schema.OutputFormat;
 import java.util.ArrayList;
 import java.util.Collections;

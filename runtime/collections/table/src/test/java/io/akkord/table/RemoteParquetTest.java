@@ -3,9 +3,9 @@ package io.akkord.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.Session;
-import io.akkord.storage.testkit.MockS3;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.engine.Workspace;
+import io.akkord.storage.internal.testkit.MockS3;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.engine.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

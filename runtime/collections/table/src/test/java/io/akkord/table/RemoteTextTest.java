@@ -3,7 +3,7 @@ package io.akkord.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.Session;
-import io.akkord.storage.testkit.MockS3;
+import io.akkord.storage.internal.testkit.MockS3;
 import io.akkord.table.format.CsvOptions;
 import io.akkord.table.internal.statement.SqlSession;
 import java.io.IOException;

@@ -2,12 +2,12 @@ package io.akkord.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.storage.testkit.PythonScript;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.engine.Workspace;
+import io.akkord.storage.internal.testkit.PythonScript;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.engine.Workspace;
+import io.akkord.table.internal.source.csv.CsvOutput;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.OutputFormat;
-import io.akkord.table.source.csv.CsvOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

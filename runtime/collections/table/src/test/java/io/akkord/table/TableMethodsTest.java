@@ -20,7 +20,7 @@ import static io.akkord.table.Exprs.using;
 import static io.akkord.table.Exprs.when;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.table.query.Relation;
+import io.akkord.table.internal.query.Relation;
 import io.akkord.table.schema.Column;
 import java.math.BigDecimal;
 import java.util.List;

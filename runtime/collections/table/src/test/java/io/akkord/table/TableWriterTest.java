@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.Session;
 import io.akkord.execution.inline.InlineSession;
-import io.akkord.storage.testkit.MockS3;
+import io.akkord.storage.internal.testkit.MockS3;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

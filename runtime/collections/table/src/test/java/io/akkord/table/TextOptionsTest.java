@@ -2,7 +2,7 @@ package io.akkord.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.schema.TableException;
 import java.nio.file.Files;
 import java.nio.file.Path;

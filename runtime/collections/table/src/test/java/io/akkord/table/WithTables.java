@@ -3,7 +3,7 @@ package io.akkord.table;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Session;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.execution.direct.DirectSession;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.table.schema.TableException;

@@ -2,7 +2,7 @@ package io.akkord.execution.checkpoint;
 
 import io.akkord.api.internal.os.OpenFiles;
 import io.akkord.api.internal.os.OwnerOnly;
-import io.akkord.api.scratch.Fsync;
+import io.akkord.api.internal.scratch.Fsync;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

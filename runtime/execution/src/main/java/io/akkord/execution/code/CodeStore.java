@@ -1,7 +1,7 @@
 package io.akkord.execution.code;
 
 import io.akkord.api.internal.os.OpenFiles;
-import io.akkord.api.scratch.Fsync;
+import io.akkord.api.internal.scratch.Fsync;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.protocol.CodePart;
 import java.io.IOException;

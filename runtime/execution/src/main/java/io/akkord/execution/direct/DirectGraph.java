@@ -10,7 +10,7 @@ import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.TaskFailedException;
-import io.akkord.api.scratch.Holds;
+import io.akkord.api.internal.scratch.Holds;
 import io.akkord.core.graph.PartColumn;
 import java.util.ArrayDeque;
 import java.util.Comparator;

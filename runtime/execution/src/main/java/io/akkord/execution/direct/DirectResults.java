@@ -2,7 +2,7 @@ package io.akkord.execution.direct;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.Parts;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.result.ResultSnapshot;

@@ -15,7 +15,7 @@ import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.akkord.execution.executing;
 
-import io.akkord.api.scratch.FileClaim;
+import io.akkord.api.internal.scratch.FileClaim;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.invoke.MethodHandles;

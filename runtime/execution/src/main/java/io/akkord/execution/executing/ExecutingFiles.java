@@ -1,6 +1,6 @@
 package io.akkord.execution.executing;
 
-import io.akkord.api.scratch.FileClaim;
+import io.akkord.api.internal.scratch.FileClaim;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.liveness.WorkerDeath;
 import java.io.IOException;

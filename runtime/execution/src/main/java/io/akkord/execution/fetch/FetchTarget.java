@@ -1,7 +1,7 @@
 package io.akkord.execution.fetch;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Holds;
+import io.akkord.api.internal.scratch.Holds;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.transfer.Intake;

@@ -3,7 +3,7 @@ package io.akkord.execution.fetch;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Holds;
+import io.akkord.api.internal.scratch.Holds;
 import io.akkord.execution.fetch.TransferListener.Way;
 import io.akkord.execution.log.LogFields;
 import io.akkord.execution.result.StoredParts;

@@ -23,10 +23,11 @@ import org.jspecify.annotations.Nullable;
  * The names by which classes travel and are stored. A user's class has its own. A class of one of Akkord's libraries keeps the
  * first that it had, wherever it has moved since: so each build finds what an earlier one has stored, and names it alike.
  *
- * <p>A library is a package {@code io.akkord.NAME} in which there is a file {@value #FILE} with lines of three kinds:
+ * <p>A library is a package {@code io.akkord.NAME} in which there is a file {@value #FILE} with lines of four kinds:
  *
  * <ul>
  *   <li>{@code first.Name=present.Name} for a class. Nested classes follow it.
+ *   <li>{@code first.name.**=present.name.**} for the classes of a package and its subpackages that have no line of their own.
  *   <li>{@code first.Name#method=present.Name#method} for a static method that has moved to another class.
  *   <li>{@code first.Name#this.method=present.Name#method} for an instance method that has become a static one, whose first parameter
  *       is the receiver.
@@ -41,6 +42,7 @@ public final class StableNames {
     private static final String CHANGES = "changed-operations.properties";
     private static final String ROOT = "io.akkord.";
     private static final String OLD_DATA = ROOT + "legacy.";
+    private static final String OF_PACKAGE = ".**";
     private static final String OF_INSTANCE = "this.";
     private static final Pattern IN_DESCRIPTOR = Pattern.compile("L(io/akkord/[^;]+);");
 
@@ -87,7 +89,10 @@ public final class StableNames {
 
     /** The name that a class has where the loader finds it. */
     public String present(String name) {
-        return rename(name, each -> moved(moved(each, presentNames(each)), presentNames(OLD_DATA)));
+        return rename(name, each -> {
+            String byClass = moved(moved(each, presentNames(each)), presentNames(OLD_DATA));
+            return byClass.equals(each) ? withPackageMoved(each, presentNames(each)) : byClass;
+        });
     }
 
     /** A method as an operation names it; the kind is a constant of {@link MethodHandleInfo}. */
@@ -144,7 +149,11 @@ public final class StableNames {
 
     /** The name by which a class travels that the loader finds by this one. */
     public String first(String name) {
-        return rename(name, each -> moved(each, moves(each).map(Moves::first)));
+        return rename(name, each -> {
+            Optional<Map<String, String>> firstNames = moves(each).map(Moves::first);
+            String byClass = moved(each, firstNames);
+            return byClass.equals(each) ? withPackageMoved(each, firstNames) : byClass;
+        });
     }
 
     /** The method that does what an operation did in earlier releases, which nearly always is its own. */
@@ -184,6 +193,16 @@ public final class StableNames {
             String moved = moves.get().get(name.substring(0, end));
             if (moved != null) {
                 return moved + name.substring(end);
+            }
+        }
+        return name;
+    }
+
+    private static String withPackageMoved(String name, Optional<Map<String, String>> moves) {
+        for (int end = name.lastIndexOf('.'); end > 0 && moves.isPresent(); end = name.lastIndexOf('.', end - 1)) {
+            String moved = moves.get().get(name.substring(0, end) + OF_PACKAGE);
+            if (moved != null) {
+                return moved.replace(OF_PACKAGE, name.substring(end));
             }
         }
         return name;

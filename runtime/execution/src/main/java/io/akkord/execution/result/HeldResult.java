@@ -1,7 +1,7 @@
 package io.akkord.execution.result;
 
-import io.akkord.api.scratch.Holds;
-import io.akkord.api.scratch.ScratchFile;
+import io.akkord.api.internal.scratch.Holds;
+import io.akkord.api.internal.scratch.ScratchFile;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.encoded.EncodedValue;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.akkord.execution.result;
 
 import io.akkord.api.internal.memory.DiskReserve;
-import io.akkord.api.scratch.ScratchFile;
+import io.akkord.api.internal.scratch.ScratchFile;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.execution.log.LogFields;
 import io.akkord.execution.value.Copies;

@@ -1,7 +1,7 @@
 package io.akkord.execution.result;
 
 import io.akkord.api.SettingsException;
-import io.akkord.api.scratch.FileClaim;
+import io.akkord.api.internal.scratch.FileClaim;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.akkord.execution.result;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Holds;
-import io.akkord.api.scratch.ScratchFile;
+import io.akkord.api.internal.scratch.Holds;
+import io.akkord.api.internal.scratch.ScratchFile;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.encoded.EncodedParts;

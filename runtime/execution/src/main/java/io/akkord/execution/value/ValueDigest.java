@@ -1,7 +1,7 @@
 package io.akkord.execution.value;
 
 import io.akkord.api.Blob;
-import io.akkord.api.scratch.ScratchFile;
+import io.akkord.api.internal.scratch.ScratchFile;
 import io.akkord.execution.value.bytes.ByteSink;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -4,7 +4,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Parts;
 import io.akkord.api.internal.Surroundings;
-import io.akkord.api.scratch.ScratchFile;
+import io.akkord.api.internal.scratch.ScratchFile;
 import io.akkord.core.message.Completions;
 import io.akkord.core.worker.link.SupervisorLinks;
 import io.akkord.core.worker.state.Outcome;

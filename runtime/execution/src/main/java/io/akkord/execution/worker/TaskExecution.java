@@ -3,14 +3,14 @@ package io.akkord.execution.worker;
 import io.akkord.api.CurrentSession;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.memory.HeapReserve;
-import io.akkord.api.scratch.Holds;
+import io.akkord.api.internal.scratch.Holds;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.CommitBarrier;
 import io.akkord.execution.call.SuspendedException;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
-import io.akkord.storage.store.OutageWaits;
+import io.akkord.storage.internal.store.OutageWaits;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,7 @@ import io.akkord.api.Parts;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.akkord.execution.executing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.api.scratch.FileClaim;
+import io.akkord.api.internal.scratch.FileClaim;
 import io.akkord.core.liveness.WorkerDeath;
 import java.io.IOException;
 import java.nio.file.Files;

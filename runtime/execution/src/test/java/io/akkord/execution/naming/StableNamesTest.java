@@ -39,6 +39,15 @@ class StableNamesTest {
     }
 
     @Test
+    void aClassOfAMovedPackageKeepsItsFirstNameUnlessItHasALineOfItsOwn() {
+        StableNames names = new StableNames(LOADER);
+        assertThat(names.present("io.akkord.trial.early.deep.Sum$Term"))
+                .isEqualTo("io.akkord.trial.late.deep.Sum$Term");
+        assertThat(names.first("io.akkord.trial.late.deep.Sum$Term")).isEqualTo("io.akkord.trial.early.deep.Sum$Term");
+        assertThat(names.present(FIRST)).isEqualTo(Sums.class.getName());
+    }
+
+    @Test
     void aMethodThatHasMovedToAnotherClassTravelsByItsFirstName() throws Throwable {
         Operation1<Integer, Integer> square = Sums::square;
         OperationSpec spec = encoder.operation(square, Task.Kind.CALL);

@@ -1,7 +1,7 @@
 package io.akkord.jdbc;
 
+import io.akkord.table.internal.value.Printable;
 import io.akkord.table.schema.Column;
-import io.akkord.table.value.Printable;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.time.ZoneOffset;

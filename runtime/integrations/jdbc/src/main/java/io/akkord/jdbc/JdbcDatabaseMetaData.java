@@ -1,11 +1,11 @@
 package io.akkord.jdbc;
 
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.statement.InformationSchema;
 import io.akkord.table.internal.statement.SqlSession;
+import io.akkord.table.internal.value.Names;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.Names;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;

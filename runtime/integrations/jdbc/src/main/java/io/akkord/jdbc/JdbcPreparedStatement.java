@@ -3,7 +3,7 @@ package io.akkord.jdbc;
 import io.akkord.table.Exprs;
 import io.akkord.table.SqlScript;
 import io.akkord.table.Table;
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.statement.SqlSession;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;

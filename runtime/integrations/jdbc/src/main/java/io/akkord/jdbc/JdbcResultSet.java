@@ -1,9 +1,9 @@
 package io.akkord.jdbc;
 
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.value.Names;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.Names;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.sql.DataTruncation;

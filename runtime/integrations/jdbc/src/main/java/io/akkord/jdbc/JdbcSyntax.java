@@ -1,7 +1,7 @@
 package io.akkord.jdbc;
 
 import io.akkord.table.SqlScript;
-import io.akkord.table.source.sql.SqlTokens;
+import io.akkord.table.internal.source.sql.SqlTokens;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package io.akkord.jdbc;
 
+import io.akkord.table.internal.value.SqlType;
 import io.akkord.table.schema.Interval;
-import io.akkord.table.value.SqlType;
 import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.Date;

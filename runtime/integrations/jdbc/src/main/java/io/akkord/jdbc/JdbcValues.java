@@ -1,10 +1,10 @@
 package io.akkord.jdbc;
 
+import io.akkord.table.internal.value.Printable;
+import io.akkord.table.internal.value.SqlType;
+import io.akkord.table.internal.value.TimesOfTexts;
+import io.akkord.table.internal.value.ToJava;
 import io.akkord.table.schema.Column;
-import io.akkord.table.value.Printable;
-import io.akkord.table.value.SqlType;
-import io.akkord.table.value.TimesOfTexts;
-import io.akkord.table.value.ToJava;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.Reader;

@@ -1,7 +1,7 @@
 package io.akkord.jdbc;
 
-import io.akkord.table.engine.Sql;
-import io.akkord.table.value.SqlType;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.value.SqlType;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

@@ -1,6 +1,6 @@
 package io.akkord.storage;
 
-import io.akkord.storage.store.Location;
+import io.akkord.storage.internal.store.Location;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.akkord.storage;
 
-import io.akkord.storage.store.BlockStream;
+import io.akkord.storage.internal.store.BlockStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.akkord.storage;
 
-import io.akkord.storage.store.Location;
-import io.akkord.storage.store.Retries;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.store.Retries;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.Set;

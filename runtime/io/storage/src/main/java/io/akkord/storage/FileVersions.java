@@ -1,8 +1,8 @@
 package io.akkord.storage;
 
 import io.akkord.api.Internal;
-import io.akkord.storage.store.Entry;
-import io.akkord.storage.store.Location;
+import io.akkord.storage.internal.store.Entry;
+import io.akkord.storage.internal.store.Location;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.Optional;

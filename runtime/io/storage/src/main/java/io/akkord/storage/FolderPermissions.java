@@ -1,10 +1,10 @@
 package io.akkord.storage;
 
-import io.akkord.storage.store.Entry;
-import io.akkord.storage.store.LocalStore;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.store.Permissions;
-import io.akkord.storage.store.RenamingStore;
+import io.akkord.storage.internal.store.Entry;
+import io.akkord.storage.internal.store.LocalStore;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.store.Permissions;
+import io.akkord.storage.internal.store.RenamingStore;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.akkord.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.api.internal.Surroundings;
-import io.akkord.storage.store.Entry;
+import io.akkord.storage.internal.store.Entry;
 import java.util.HexFormat;
 import java.util.UUID;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.akkord.storage;
 
-import io.akkord.storage.store.Entry;
-import io.akkord.storage.store.Location;
+import io.akkord.storage.internal.store.Entry;
+import io.akkord.storage.internal.store.Location;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,12 +1,12 @@
 package io.akkord.storage;
 
 import io.akkord.api.Internal;
-import io.akkord.storage.store.Entry;
-import io.akkord.storage.store.FileClock;
-import io.akkord.storage.store.FlatStore;
-import io.akkord.storage.store.Guard;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.store.Store;
+import io.akkord.storage.internal.store.Entry;
+import io.akkord.storage.internal.store.FileClock;
+import io.akkord.storage.internal.store.FlatStore;
+import io.akkord.storage.internal.store.Guard;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.store.Store;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;

@@ -3,9 +3,9 @@ package io.akkord.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.storage.OutputFolder.Part;
-import io.akkord.storage.store.Entry;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.store.Store;
+import io.akkord.storage.internal.store.Entry;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.store.Store;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;

@@ -1,11 +1,11 @@
 package io.akkord.storage;
 
 import io.akkord.storage.OutputFolder.Part;
-import io.akkord.storage.store.Concurrently;
-import io.akkord.storage.store.Entry;
-import io.akkord.storage.store.FlatStore;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.store.Store;
+import io.akkord.storage.internal.store.Concurrently;
+import io.akkord.storage.internal.store.Entry;
+import io.akkord.storage.internal.store.FlatStore;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.store.Store;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;

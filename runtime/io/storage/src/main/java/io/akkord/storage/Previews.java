@@ -1,8 +1,8 @@
 package io.akkord.storage;
 
-import io.akkord.storage.store.Guard;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.web.WebStore;
+import io.akkord.storage.internal.store.Guard;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.web.WebStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.akkord.storage;
 
-import io.akkord.storage.store.BlockStream;
-import io.akkord.storage.store.Entry;
-import io.akkord.storage.store.Store;
+import io.akkord.storage.internal.store.BlockStream;
+import io.akkord.storage.internal.store.Entry;
+import io.akkord.storage.internal.store.Store;
 import java.io.IOException;
 import java.io.InputStream;
 

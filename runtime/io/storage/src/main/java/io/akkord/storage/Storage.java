@@ -1,15 +1,15 @@
 package io.akkord.storage;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.storage.store.Entry;
-import io.akkord.storage.store.FlatStore;
-import io.akkord.storage.store.Guard;
-import io.akkord.storage.store.LocalStore;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.store.OutageWaits;
-import io.akkord.storage.store.Store;
-import io.akkord.storage.store.Variables;
-import io.akkord.storage.web.SignedUrls;
+import io.akkord.storage.internal.store.Entry;
+import io.akkord.storage.internal.store.FlatStore;
+import io.akkord.storage.internal.store.Guard;
+import io.akkord.storage.internal.store.LocalStore;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.store.OutageWaits;
+import io.akkord.storage.internal.store.Store;
+import io.akkord.storage.internal.store.Variables;
+import io.akkord.storage.internal.web.SignedUrls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,14 +1,14 @@
 package io.akkord.storage;
 
-import static io.akkord.storage.testkit.MockS3.BUCKET;
+import static io.akkord.storage.internal.testkit.MockS3.BUCKET;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.storage.OutputFolder.Part;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.testkit.MockS3;
-import io.akkord.storage.testkit.MockS3.Request;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.testkit.MockS3;
+import io.akkord.storage.internal.testkit.MockS3.Request;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.akkord.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.storage.store.Location;
+import io.akkord.storage.internal.store.Location;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.Random;

@@ -3,11 +3,11 @@ package io.akkord.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.storage.store.LocalStore;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.store.Permissions;
-import io.akkord.storage.store.RenamingStore;
-import io.akkord.storage.store.Store;
+import io.akkord.storage.internal.store.LocalStore;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.store.Permissions;
+import io.akkord.storage.internal.store.RenamingStore;
+import io.akkord.storage.internal.store.Store;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.AccessDeniedException;

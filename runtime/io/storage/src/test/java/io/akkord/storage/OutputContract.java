@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.storage.OutputFolder.Part;
-import io.akkord.storage.store.Entry;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.store.RenamingStore;
-import io.akkord.storage.store.Store;
+import io.akkord.storage.internal.store.Entry;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.store.RenamingStore;
+import io.akkord.storage.internal.store.Store;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;

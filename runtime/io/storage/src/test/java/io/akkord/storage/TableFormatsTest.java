@@ -3,7 +3,7 @@ package io.akkord.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.storage.testkit.MockS3;
+import io.akkord.storage.internal.testkit.MockS3;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.akkord.array.Block;
 import io.akkord.array.Chunked;
 import io.akkord.array.Chunks;
 import io.akkord.array.Randoms;
-import io.akkord.array.dense.Dense;
+import io.akkord.array.internal.dense.Dense;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.execution.inline.InlineSession;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.akkord.samples.clicks;
 
-import io.akkord.storage.testkit.KafkaServer;
+import io.akkord.storage.internal.testkit.KafkaServer;
 import io.akkord.stream.kafka.Topic;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.akkord.samples.learn;
 
 import io.akkord.api.Session;
 import io.akkord.cluster.cli.output.Terminal;
-import io.akkord.image.kernel.Kernel;
-import io.akkord.image.kernel.Picture;
+import io.akkord.image.internal.kernel.Kernel;
+import io.akkord.image.internal.kernel.Picture;
 import io.akkord.image.raster.Raster;
 import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.samples.images.Photographs;

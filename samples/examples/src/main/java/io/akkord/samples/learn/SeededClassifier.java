@@ -1,6 +1,6 @@
 package io.akkord.samples.learn;
 
-import io.akkord.learn.onnx.format.OnnxWriter;
+import io.akkord.learn.onnx.internal.format.OnnxWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

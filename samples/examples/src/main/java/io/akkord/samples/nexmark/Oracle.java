@@ -2,7 +2,7 @@ package io.akkord.samples.nexmark;
 
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.samples.support.PlainDuckDb;
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import io.akkord.samples.support.GeneratedFiles;
 import io.akkord.samples.support.PlainDuckDb;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -4,7 +4,7 @@ import io.akkord.api.SettingsException;
 import io.akkord.api.Task;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.samples.support.GeneratedFiles;
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import io.trino.tpch.CustomerGenerator;
 import io.trino.tpch.Distributions;
 import io.trino.tpch.LineItemGenerator;

@@ -9,7 +9,7 @@ import io.akkord.cluster.cli.Main;
 import io.akkord.cluster.postgres.PostgresServer;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.tls.CertificateFiles;
-import io.akkord.storage.testkit.S3Server;
+import io.akkord.storage.internal.testkit.S3Server;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.akkord.persistence.leveldb.engine;
 
 import io.akkord.api.internal.os.OpenFiles;
-import io.akkord.api.scratch.Fsync;
+import io.akkord.api.internal.scratch.Fsync;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.channels.AsynchronousFileChannel;

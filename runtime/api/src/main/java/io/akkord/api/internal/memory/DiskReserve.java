@@ -1,8 +1,8 @@
 package io.akkord.api.internal.memory;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.ScratchException;
-import io.akkord.api.scratch.ScratchOutput;
+import io.akkord.api.internal.scratch.ScratchException;
+import io.akkord.api.internal.scratch.ScratchOutput;
 import java.io.File;
 import java.io.FilterOutputStream;
 import java.io.IOException;

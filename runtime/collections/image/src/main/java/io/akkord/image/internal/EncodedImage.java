@@ -1,12 +1,12 @@
 package io.akkord.image.internal;
 
-import io.akkord.image.format.ByteInput;
-import io.akkord.image.format.ImageFormat;
-import io.akkord.image.format.ImageHeader;
-import io.akkord.image.kernel.Decoding;
-import io.akkord.image.kernel.Kernel;
-import io.akkord.image.kernel.Orientation;
-import io.akkord.image.kernel.Picture;
+import io.akkord.image.internal.format.ByteInput;
+import io.akkord.image.internal.format.ImageFormat;
+import io.akkord.image.internal.format.ImageHeader;
+import io.akkord.image.internal.kernel.Decoding;
+import io.akkord.image.internal.kernel.Kernel;
+import io.akkord.image.internal.kernel.Orientation;
+import io.akkord.image.internal.kernel.Picture;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.akkord.image.internal;
 import static org.bytedeco.opencv.global.opencv_imgproc.FONT_HERSHEY_SIMPLEX;
 import static org.bytedeco.opencv.global.opencv_imgproc.LINE_AA;
 
-import io.akkord.image.kernel.Kernel;
+import io.akkord.image.internal.kernel.Kernel;
 import io.akkord.image.raster.Raster;
 import java.text.Normalizer;
 import java.util.Optional;

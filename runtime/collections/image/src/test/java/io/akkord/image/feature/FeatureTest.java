@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.image.TestImages;
-import io.akkord.image.kernel.Kernel;
-import io.akkord.image.kernel.OrbFeatures;
-import io.akkord.image.kernel.Picture;
+import io.akkord.image.internal.kernel.Kernel;
+import io.akkord.image.internal.kernel.OrbFeatures;
+import io.akkord.image.internal.kernel.Picture;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;

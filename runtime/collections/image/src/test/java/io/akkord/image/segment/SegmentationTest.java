@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.image.TestImages;
-import io.akkord.image.kernel.Kernel;
+import io.akkord.image.internal.kernel.Kernel;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
 import java.util.Arrays;

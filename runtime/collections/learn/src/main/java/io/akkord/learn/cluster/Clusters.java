@@ -1,10 +1,10 @@
 package io.akkord.learn.cluster;
 
-import io.akkord.learn.cluster.lloyd.Nearest;
+import io.akkord.learn.cluster.internal.lloyd.Nearest;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
-import io.akkord.learn.fitting.SparsePredictor;
+import io.akkord.learn.internal.fitting.SparsePredictor;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;

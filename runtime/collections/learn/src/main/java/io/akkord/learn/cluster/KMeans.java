@@ -1,8 +1,8 @@
 package io.akkord.learn.cluster;
 
 import io.akkord.api.Task;
-import io.akkord.learn.cluster.lloyd.Lloyd;
-import io.akkord.learn.cluster.lloyd.Seeding;
+import io.akkord.learn.cluster.internal.lloyd.Lloyd;
+import io.akkord.learn.cluster.internal.lloyd.Seeding;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.model.Learner;

@@ -1,9 +1,6 @@
 package io.akkord.learn.evaluate;
 
 import io.akkord.api.Internal;
-import io.akkord.learn.convert.FeatureMatch;
-import io.akkord.learn.convert.LabelMatch;
-import io.akkord.learn.convert.RefusedRow;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.ImagePreprocessing;
@@ -11,6 +8,9 @@ import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.internal.convert.FeatureMatch;
+import io.akkord.learn.internal.convert.LabelMatch;
+import io.akkord.learn.internal.convert.RefusedRow;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelFunction;
 import io.akkord.learn.model.Predictions;

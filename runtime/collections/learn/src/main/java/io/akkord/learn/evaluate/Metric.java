@@ -5,7 +5,7 @@ import io.akkord.api.Portable;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
-import io.akkord.learn.fitting.Require;
+import io.akkord.learn.internal.fitting.Require;
 import io.akkord.learn.model.Predictions;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;

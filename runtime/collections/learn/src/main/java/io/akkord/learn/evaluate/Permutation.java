@@ -2,11 +2,11 @@ package io.akkord.learn.evaluate;
 
 import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
-import io.akkord.learn.convert.FeatureMatch;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Shuffle;
 import io.akkord.learn.data.SparseRowsBuilder;
+import io.akkord.learn.internal.convert.FeatureMatch;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelFunction;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Transform;
-import io.akkord.learn.prepare.fitted.ImageDescription;
+import io.akkord.learn.prepare.internal.fitted.ImageDescription;
 import java.util.List;
 
 /**

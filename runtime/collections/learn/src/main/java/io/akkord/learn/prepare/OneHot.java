@@ -4,8 +4,8 @@ import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Transform;
-import io.akkord.learn.prepare.fitted.Categories;
-import io.akkord.learn.prepare.fitted.Indicators;
+import io.akkord.learn.prepare.internal.fitted.Categories;
+import io.akkord.learn.prepare.internal.fitted.Indicators;
 import java.util.List;
 import java.util.Set;
 

@@ -18,7 +18,7 @@ import io.akkord.learn.internal.matrix.Covariance;
 import io.akkord.learn.internal.matrix.Decompositions;
 import io.akkord.learn.internal.matrix.Lanczos;
 import io.akkord.learn.internal.matrix.VectorMath;
-import io.akkord.learn.prepare.fitted.Moments;
+import io.akkord.learn.prepare.internal.fitted.Moments;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;

@@ -5,9 +5,9 @@ import io.akkord.api.internal.Added;
 import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Transform;
-import io.akkord.learn.prepare.fitted.Feature;
-import io.akkord.learn.prepare.fitted.Moments;
-import io.akkord.learn.prepare.fitted.Scaling;
+import io.akkord.learn.prepare.internal.fitted.Feature;
+import io.akkord.learn.prepare.internal.fitted.Moments;
+import io.akkord.learn.prepare.internal.fitted.Scaling;
 import java.util.List;
 import java.util.Optional;
 

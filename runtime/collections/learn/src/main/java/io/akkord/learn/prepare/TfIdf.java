@@ -3,10 +3,10 @@ package io.akkord.learn.prepare;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Transform;
-import io.akkord.learn.fitting.Require;
-import io.akkord.learn.prepare.fitted.Feature;
-import io.akkord.learn.prepare.fitted.WordStatistics;
-import io.akkord.learn.prepare.fitted.WordWeights;
+import io.akkord.learn.internal.fitting.Require;
+import io.akkord.learn.prepare.internal.fitted.Feature;
+import io.akkord.learn.prepare.internal.fitted.WordStatistics;
+import io.akkord.learn.prepare.internal.fitted.WordWeights;
 
 /**
  * Converts a string column to the TF-IDF weights that scikit-learn's {@code TfidfVectorizer} computes by default.

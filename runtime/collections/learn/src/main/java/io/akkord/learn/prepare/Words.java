@@ -5,10 +5,10 @@ import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Transform;
-import io.akkord.learn.prepare.fitted.Feature;
-import io.akkord.learn.prepare.fitted.Frequencies;
-import io.akkord.learn.prepare.fitted.WordCounts;
-import io.akkord.learn.prepare.fitted.WordStatistics;
+import io.akkord.learn.prepare.internal.fitted.Feature;
+import io.akkord.learn.prepare.internal.fitted.Frequencies;
+import io.akkord.learn.prepare.internal.fitted.WordCounts;
+import io.akkord.learn.prepare.internal.fitted.WordStatistics;
 import java.util.List;
 
 /**

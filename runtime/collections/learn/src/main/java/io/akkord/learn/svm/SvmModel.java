@@ -3,13 +3,13 @@ package io.akkord.learn.svm;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Target;
-import io.akkord.learn.fitting.SparsePredictor;
+import io.akkord.learn.internal.fitting.SparsePredictor;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
 import io.akkord.learn.model.Predictor;
-import io.akkord.learn.svm.solve.LibsvmModel;
-import io.akkord.learn.svm.solve.MachineText;
+import io.akkord.learn.svm.internal.solve.LibsvmModel;
+import io.akkord.learn.svm.internal.solve.MachineText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 

@@ -5,8 +5,8 @@ import io.akkord.learn.data.Cut;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.prepare.Preparation;
-import io.akkord.learn.prepare.fitted.Categories;
-import io.akkord.learn.prepare.fitted.CategoryCodes;
+import io.akkord.learn.prepare.internal.fitted.Categories;
+import io.akkord.learn.prepare.internal.fitted.CategoryCodes;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -4,11 +4,11 @@ import io.akkord.api.Internal;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.PreparedModel;
-import io.akkord.learn.prepare.fitted.CategoryCodes;
-import io.akkord.learn.tree.lightgbm.ModelText;
-import io.akkord.learn.tree.lightgbm.PandasCategories;
-import io.akkord.learn.tree.lightgbm.Tree;
-import io.akkord.learn.tree.lightgbm.TreeDetails;
+import io.akkord.learn.prepare.internal.fitted.CategoryCodes;
+import io.akkord.learn.tree.internal.lightgbm.ModelText;
+import io.akkord.learn.tree.internal.lightgbm.PandasCategories;
+import io.akkord.learn.tree.internal.lightgbm.Tree;
+import io.akkord.learn.tree.internal.lightgbm.TreeDetails;
 import java.util.List;
 import java.util.Optional;
 

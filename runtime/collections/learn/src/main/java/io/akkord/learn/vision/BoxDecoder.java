@@ -2,9 +2,9 @@ package io.akkord.learn.vision;
 
 import io.akkord.api.Operation1;
 import io.akkord.image.raster.Box;
-import io.akkord.learn.fitting.Require;
+import io.akkord.learn.internal.fitting.Require;
+import io.akkord.table.internal.value.TypeInference;
 import io.akkord.table.schema.Column;
-import io.akkord.table.value.TypeInference;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.akkord.learn.vision;
 
+import io.akkord.table.internal.value.ClassToken;
+import io.akkord.table.internal.value.TypeInference;
 import io.akkord.table.schema.Column;
-import io.akkord.table.value.ClassToken;
-import io.akkord.table.value.TypeInference;
 import java.util.List;
 
 /** Calls a user's function. */

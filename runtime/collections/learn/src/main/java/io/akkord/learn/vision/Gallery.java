@@ -2,7 +2,7 @@ package io.akkord.learn.vision;
 
 import io.akkord.image.Processed;
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.fitting.Require;
+import io.akkord.learn.internal.fitting.Require;
 import java.util.List;
 
 /**

@@ -10,7 +10,7 @@ import io.akkord.image.Processed;
 import io.akkord.image.raster.ImageException;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.fitting.Require;
+import io.akkord.learn.internal.fitting.Require;
 import io.akkord.learn.internal.image.ImageTable;
 import io.akkord.learn.onnx.OnnxNetwork;
 import io.akkord.table.JavaFunction;

@@ -1,10 +1,10 @@
 package io.akkord.learn.vision;
 
 import io.akkord.learn.data.Tensor;
-import io.akkord.learn.fitting.Logits;
-import io.akkord.learn.fitting.Require;
+import io.akkord.learn.internal.fitting.Logits;
+import io.akkord.learn.internal.fitting.Require;
+import io.akkord.table.internal.value.TypeInference;
 import io.akkord.table.schema.Column;
-import io.akkord.table.value.TypeInference;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;

@@ -1,8 +1,8 @@
 package io.akkord.learn.vision;
 
 import io.akkord.learn.data.Tensor;
+import io.akkord.table.internal.value.TypeInference;
 import io.akkord.table.schema.Column;
-import io.akkord.table.value.TypeInference;
 import java.util.List;
 import java.util.Map;
 

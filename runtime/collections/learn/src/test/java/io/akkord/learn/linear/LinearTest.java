@@ -13,7 +13,7 @@ import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
-import io.akkord.learn.fitting.Trials;
+import io.akkord.learn.internal.fitting.Trials;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;

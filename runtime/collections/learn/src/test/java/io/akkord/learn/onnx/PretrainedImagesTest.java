@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.akkord.api.Session;
 import io.akkord.array.Block;
-import io.akkord.array.store.Npy;
+import io.akkord.array.internal.store.Npy;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.learn.Datasets;
 import io.akkord.learn.ImageData;
@@ -17,7 +17,7 @@ import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.evaluate.Evaluation;
-import io.akkord.learn.fitting.Trials;
+import io.akkord.learn.internal.fitting.Trials;
 import io.akkord.learn.linear.LogisticRegression;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;

@@ -17,7 +17,7 @@ import io.akkord.learn.data.Target;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.tree.Boosting;
-import io.akkord.storage.testkit.Warnings;
+import io.akkord.storage.internal.testkit.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -162,7 +162,9 @@ class PrepareTest {
     }
 
     @Test
-    @EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
+    @EnabledIf(
+            value = "io.akkord.learn.tree.internal.lightgbm.NativeLibrary#loads",
+            disabledReason = "LightGBM lacks OpenMP")
     void aVocabularyMayBeLargerThanWhatAGrowthMayReturn() {
         List<String> notes = IntStream.range(0, 20)
                 .mapToObj(row -> IntStream.range(0, 1000)

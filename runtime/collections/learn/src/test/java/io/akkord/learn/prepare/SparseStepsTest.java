@@ -20,7 +20,7 @@ import io.akkord.learn.data.Target;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.linear.LinearModel;
 import io.akkord.learn.model.Model;
-import io.akkord.learn.prepare.fitted.Moments;
+import io.akkord.learn.prepare.internal.fitted.Moments;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -22,7 +22,7 @@ import io.akkord.learn.data.Target;
 import io.akkord.learn.evaluate.CrossValidation;
 import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.evaluate.Metric;
-import io.akkord.learn.fitting.Trials;
+import io.akkord.learn.internal.fitting.Trials;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
@@ -31,7 +31,7 @@ import io.akkord.learn.prepare.Prepare;
 import io.akkord.learn.search.Search;
 import io.akkord.learn.search.Space;
 import io.akkord.learn.svm.Svm;
-import io.akkord.storage.testkit.Warnings;
+import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import java.io.IOException;
@@ -49,7 +49,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
+@EnabledIf(
+        value = "io.akkord.learn.tree.internal.lightgbm.NativeLibrary#loads",
+        disabledReason = "LightGBM lacks OpenMP")
 class BoostingTest {
 
     private static final Rows ROWS = Made.rows(2000, 3, 1);

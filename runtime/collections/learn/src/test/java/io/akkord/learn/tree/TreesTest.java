@@ -16,15 +16,15 @@ import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
-import io.akkord.learn.fitting.IdleSlots;
-import io.akkord.learn.fitting.Trials;
+import io.akkord.learn.internal.fitting.IdleSlots;
+import io.akkord.learn.internal.fitting.Trials;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;
 import io.akkord.learn.prepare.Prepare;
 import io.akkord.learn.prepare.PreparedModel;
-import io.akkord.learn.tree.lightgbm.ModelText;
-import io.akkord.learn.tree.lightgbm.Objective;
+import io.akkord.learn.tree.internal.lightgbm.ModelText;
+import io.akkord.learn.tree.internal.lightgbm.Objective;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
+@EnabledIf(
+        value = "io.akkord.learn.tree.internal.lightgbm.NativeLibrary#loads",
+        disabledReason = "LightGBM lacks OpenMP")
 class TreesTest {
 
     private static final Rows ROWS = Made.rows(2000, 4, 1);

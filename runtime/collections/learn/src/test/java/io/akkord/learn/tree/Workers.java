@@ -3,7 +3,7 @@ package io.akkord.learn.tree;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.learn.model.Model;
 import java.util.List;
 

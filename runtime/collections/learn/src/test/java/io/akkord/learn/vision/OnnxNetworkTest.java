@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.learn.data.Tensor;
 import io.akkord.learn.onnx.OnnxNetwork;
 import io.akkord.learn.onnx.internal.NetworkUnavailable;

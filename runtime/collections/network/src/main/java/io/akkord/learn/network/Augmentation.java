@@ -1,13 +1,13 @@
 package io.akkord.learn.network;
 
 import io.akkord.api.StableHash;
-import io.akkord.image.kernel.Kernel;
-import io.akkord.image.kernel.Picture;
+import io.akkord.image.internal.kernel.Kernel;
+import io.akkord.image.internal.kernel.Picture;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.fitting.Require;
+import io.akkord.learn.internal.fitting.Require;
 import java.util.ArrayList;
 import java.util.List;
 

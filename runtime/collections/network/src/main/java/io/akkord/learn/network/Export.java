@@ -1,8 +1,8 @@
 package io.akkord.learn.network;
 
 import io.akkord.learn.network.Architecture.Placed;
-import io.akkord.learn.onnx.format.OnnxFile;
-import io.akkord.learn.onnx.format.OnnxWriter;
+import io.akkord.learn.onnx.internal.format.OnnxFile;
+import io.akkord.learn.onnx.internal.format.OnnxWriter;
 import java.util.Map;
 
 /** Writes a network as ONNX: from features to probabilities, or to the number in its own unit. */

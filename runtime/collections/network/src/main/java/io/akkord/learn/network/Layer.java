@@ -1,6 +1,6 @@
 package io.akkord.learn.network;
 
-import io.akkord.learn.fitting.Require;
+import io.akkord.learn.internal.fitting.Require;
 import java.util.List;
 import java.util.stream.IntStream;
 

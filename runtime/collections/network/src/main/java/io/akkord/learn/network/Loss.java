@@ -1,7 +1,7 @@
 package io.akkord.learn.network;
 
 import io.akkord.learn.data.Target;
-import io.akkord.learn.fitting.Require;
+import io.akkord.learn.internal.fitting.Require;
 
 /**
  * Selects the loss function whose weighted mean a network minimizes.

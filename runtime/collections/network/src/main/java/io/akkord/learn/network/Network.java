@@ -3,7 +3,7 @@ package io.akkord.learn.network;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
-import io.akkord.learn.fitting.Require;
+import io.akkord.learn.internal.fitting.Require;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.akkord.learn.network;
 
-import io.akkord.learn.fitting.Require;
+import io.akkord.learn.internal.fitting.Require;
 
 /**
  * Configures how gradients update a network's weights, following PyTorch's formulas. The optimizer's state is

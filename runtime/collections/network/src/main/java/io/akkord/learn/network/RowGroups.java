@@ -5,7 +5,7 @@ import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Partition;
-import io.akkord.learn.fitting.DatasetShards;
+import io.akkord.learn.internal.fitting.DatasetShards;
 import java.util.List;
 import java.util.stream.IntStream;
 

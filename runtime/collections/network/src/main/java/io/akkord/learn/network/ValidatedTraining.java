@@ -6,7 +6,7 @@ import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Split;
-import io.akkord.learn.fitting.InnerSplits;
+import io.akkord.learn.internal.fitting.InnerSplits;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;

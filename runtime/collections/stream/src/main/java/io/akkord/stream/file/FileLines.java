@@ -8,7 +8,7 @@ import io.akkord.formats.text.LineScanner;
 import io.akkord.formats.text.TextEncoding;
 import io.akkord.formats.text.UnreadableText;
 import io.akkord.storage.Storage;
-import io.akkord.storage.store.BlockStream;
+import io.akkord.storage.internal.store.BlockStream;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import java.io.CharConversionException;

@@ -1,7 +1,7 @@
 package io.akkord.stream.file;
 
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.store.Entry;
+import io.akkord.storage.internal.store.Entry;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.internal.files.FileContent;
 import java.io.IOException;

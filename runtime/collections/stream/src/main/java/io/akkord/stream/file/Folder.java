@@ -3,7 +3,7 @@ package io.akkord.stream.file;
 import io.akkord.api.Experimental;
 import io.akkord.api.internal.Redaction;
 import io.akkord.storage.Storage;
-import io.akkord.storage.store.Location;
+import io.akkord.storage.internal.store.Location;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.internal.source.UntimedSurvey;

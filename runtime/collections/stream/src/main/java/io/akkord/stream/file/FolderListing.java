@@ -5,7 +5,7 @@ import io.akkord.storage.Listing;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.TableFormats;
-import io.akkord.storage.store.Location;
+import io.akkord.storage.internal.store.Location;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;

@@ -1,6 +1,6 @@
 package io.akkord.stream.inbox;
 
-import io.akkord.api.scratch.Fsync;
+import io.akkord.api.internal.scratch.Fsync;
 import io.akkord.storage.Storage;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;

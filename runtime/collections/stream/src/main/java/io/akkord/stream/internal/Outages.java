@@ -17,7 +17,7 @@ public final class Outages {
     /** Classes are named, because not every worker has them. */
     private static final Set<String> PASSING = Set.of(
             "io.akkord.learn.onnx.internal.NetworkUnavailable",
-            "io.akkord.storage.store.Unavailable",
+            "io.akkord.storage.internal.store.Unavailable",
             "java.net.SocketException",
             "java.net.UnknownHostException",
             "java.net.http.HttpTimeoutException",

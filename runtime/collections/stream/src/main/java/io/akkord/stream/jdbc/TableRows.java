@@ -8,7 +8,7 @@ import io.akkord.stream.value.SetAside;
 import io.akkord.stream.value.StreamException;
 import io.akkord.table.internal.jdbc.Packets;
 import io.akkord.table.internal.jdbc.TargetColumn;
-import io.akkord.table.value.JavaTypes;
+import io.akkord.table.internal.value.JavaTypes;
 import java.lang.reflect.RecordComponent;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -2,7 +2,7 @@ package io.akkord.stream.table;
 
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.store.Location;
+import io.akkord.storage.internal.store.Location;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.internal.StreamLog;
@@ -10,7 +10,7 @@ import io.akkord.stream.internal.files.FileContent;
 import io.akkord.stream.internal.source.UntimedSurvey;
 import io.akkord.stream.value.StreamException;
 import io.akkord.table.format.CsvOptions;
-import io.akkord.table.source.csv.CsvSource;
+import io.akkord.table.internal.source.csv.CsvSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

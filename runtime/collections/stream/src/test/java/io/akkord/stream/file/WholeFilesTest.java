@@ -5,7 +5,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.storage.testkit.Warnings;
+import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;

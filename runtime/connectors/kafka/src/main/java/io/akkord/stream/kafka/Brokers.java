@@ -2,7 +2,7 @@ package io.akkord.stream.kafka;
 
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Redaction;
-import io.akkord.stream.client.SettingsFile;
+import io.akkord.stream.internal.client.SettingsFile;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.net.SocketException;

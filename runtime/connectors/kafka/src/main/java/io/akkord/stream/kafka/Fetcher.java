@@ -1,7 +1,7 @@
 package io.akkord.stream.kafka;
 
-import io.akkord.stream.client.Clients;
 import io.akkord.stream.connect.SourceRecord;
+import io.akkord.stream.internal.client.Clients;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.akkord.stream.kafka;
 
-import io.akkord.stream.client.SettingsFile;
 import io.akkord.stream.connect.SourceRecord;
 import io.akkord.stream.connect.StatefulSink;
+import io.akkord.stream.internal.client.SettingsFile;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

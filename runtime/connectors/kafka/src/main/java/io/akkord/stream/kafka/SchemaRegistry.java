@@ -1,8 +1,8 @@
 package io.akkord.stream.kafka;
 
 import io.akkord.storage.Storage;
-import io.akkord.storage.store.Location;
-import io.akkord.stream.client.Clients;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.stream.internal.client.Clients;
 import io.akkord.stream.internal.registry.AvroSerde;
 import io.akkord.stream.internal.registry.ProtobufSerde;
 import io.akkord.stream.internal.registry.RegistryClient;

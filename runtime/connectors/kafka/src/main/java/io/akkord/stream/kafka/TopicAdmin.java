@@ -1,7 +1,7 @@
 package io.akkord.stream.kafka;
 
 import io.akkord.api.internal.Surroundings;
-import io.akkord.stream.client.Clients;
+import io.akkord.stream.internal.client.Clients;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

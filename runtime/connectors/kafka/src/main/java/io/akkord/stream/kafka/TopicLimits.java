@@ -2,7 +2,7 @@ package io.akkord.stream.kafka;
 
 import static io.akkord.stream.kafka.Brokers.number;
 
-import io.akkord.stream.client.SettingsFile;
+import io.akkord.stream.internal.client.SettingsFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.akkord.stream.kafka;
 
-import io.akkord.stream.client.SettingsFile;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.internal.StreamLog;
+import io.akkord.stream.internal.client.SettingsFile;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.akkord.stream.kafka;
 
-import io.akkord.stream.client.SettingsFile;
 import io.akkord.stream.connect.RejectedRecordsException;
 import io.akkord.stream.connect.StatefulSink;
 import io.akkord.stream.internal.StreamLog;
+import io.akkord.stream.internal.client.SettingsFile;
 import io.akkord.stream.internal.sink.LostBatchesException;
 import java.io.IOException;
 import java.time.Duration;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.akkord.storage.testkit.Warnings;
-import io.akkord.stream.client.SettingsFile;
+import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.StatefulSink;
+import io.akkord.stream.internal.client.SettingsFile;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.io.PrintWriter;

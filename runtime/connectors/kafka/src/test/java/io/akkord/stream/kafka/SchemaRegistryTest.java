@@ -10,7 +10,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.StringValue;
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -4,7 +4,7 @@ import com.hivemq.client.mqtt.MqttClientSslConfig;
 import com.hivemq.client.mqtt.mqtt5.message.auth.Mqtt5SimpleAuth;
 import com.hivemq.client.mqtt.mqtt5.message.auth.Mqtt5SimpleAuthBuilder;
 import io.akkord.storage.Storage;
-import io.akkord.stream.client.SettingsFile;
+import io.akkord.stream.internal.client.SettingsFile;
 import io.akkord.stream.value.StreamException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

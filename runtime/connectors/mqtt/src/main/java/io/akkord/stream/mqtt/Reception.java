@@ -1,7 +1,7 @@
 package io.akkord.stream.mqtt;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.stream.client.Clients;
+import io.akkord.stream.internal.client.Clients;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.io.InterruptedIOException;

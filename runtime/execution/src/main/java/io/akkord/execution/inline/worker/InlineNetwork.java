@@ -3,7 +3,7 @@ package io.akkord.execution.inline.worker;
 import io.akkord.api.GraphId;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.EngineOwner;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.core.link.LinkCodecs;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.protocol.Recipient;

@@ -1,7 +1,7 @@
 package io.akkord.execution.value.bytes;
 
 import io.akkord.api.Blob;
-import io.akkord.api.scratch.ScratchException;
+import io.akkord.api.internal.scratch.ScratchException;
 import io.akkord.execution.value.type.UndecodableException;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;

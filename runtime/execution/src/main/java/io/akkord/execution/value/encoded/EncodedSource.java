@@ -1,6 +1,6 @@
 package io.akkord.execution.value.encoded;
 
-import io.akkord.api.scratch.ScratchFile;
+import io.akkord.api.internal.scratch.ScratchFile;
 import io.akkord.execution.value.ValueCodec;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;

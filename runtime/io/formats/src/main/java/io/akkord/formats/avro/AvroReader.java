@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.akkord.formats.json.JsonText;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.store.Location;
+import io.akkord.storage.internal.store.Location;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.akkord.formats.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.akkord.storage.store.BlockStream;
+import io.akkord.storage.internal.store.BlockStream;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;

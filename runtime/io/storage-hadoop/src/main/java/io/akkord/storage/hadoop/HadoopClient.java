@@ -1,11 +1,11 @@
 package io.akkord.storage.hadoop;
 
-import io.akkord.storage.hdfs.HdfsClient;
-import io.akkord.storage.store.BlockStream;
-import io.akkord.storage.store.Entry;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.store.Permissions;
-import io.akkord.storage.store.Retries;
+import io.akkord.storage.internal.hdfs.HdfsClient;
+import io.akkord.storage.internal.store.BlockStream;
+import io.akkord.storage.internal.store.Entry;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.store.Permissions;
+import io.akkord.storage.internal.store.Retries;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,9 +1,9 @@
 package io.akkord.storage.hadoop;
 
-import io.akkord.storage.hdfs.HdfsClient;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.store.Retries;
-import io.akkord.storage.store.Variables;
+import io.akkord.storage.internal.hdfs.HdfsClient;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.store.Retries;
+import io.akkord.storage.internal.store.Variables;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystemException;

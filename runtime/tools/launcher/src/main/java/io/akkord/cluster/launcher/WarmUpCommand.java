@@ -11,7 +11,7 @@ import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.node.FileTrees;
 import io.akkord.table.Tables;
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

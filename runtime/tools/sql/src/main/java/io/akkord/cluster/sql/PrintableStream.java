@@ -1,6 +1,6 @@
 package io.akkord.cluster.sql;
 
-import io.akkord.table.value.Printable;
+import io.akkord.table.internal.value.Printable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,7 +2,7 @@ package io.akkord.cluster.sql;
 
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.output.Terminal;
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.statement.SqlSession;
 import io.akkord.table.schema.OutputFormat;
 import io.akkord.table.schema.TableException;

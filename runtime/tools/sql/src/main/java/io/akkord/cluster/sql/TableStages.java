@@ -7,8 +7,8 @@ import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.type.UndecodableException;
-import io.akkord.table.stage.MeasuredTask;
-import io.akkord.table.stage.StageTask;
+import io.akkord.table.internal.stage.MeasuredTask;
+import io.akkord.table.internal.stage.StageTask;
 import java.util.List;
 import java.util.Optional;
 

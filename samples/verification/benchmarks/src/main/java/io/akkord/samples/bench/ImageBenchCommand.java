@@ -11,7 +11,7 @@ import io.akkord.image.ImageBag;
 import io.akkord.image.Images;
 import io.akkord.image.Processed;
 import io.akkord.image.Saved;
-import io.akkord.image.kernel.Kernel;
+import io.akkord.image.internal.kernel.Kernel;
 import io.akkord.samples.images.ImagePipeline;
 import io.akkord.samples.images.PhotoOptions;
 import io.akkord.samples.support.Load;

@@ -2,7 +2,7 @@ package io.akkord.samples.bench;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.SettingsException;
-import io.akkord.storage.testkit.Jars;
+import io.akkord.storage.internal.testkit.Jars;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

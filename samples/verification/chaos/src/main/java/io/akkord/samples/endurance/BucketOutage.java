@@ -2,7 +2,7 @@ package io.akkord.samples.endurance;
 
 import io.akkord.samples.chaos.nemesis.Nemesis;
 import io.akkord.samples.chaos.stage.Stage;
-import io.akkord.storage.testkit.S3Server;
+import io.akkord.storage.internal.testkit.S3Server;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;

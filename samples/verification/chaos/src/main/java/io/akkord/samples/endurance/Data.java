@@ -12,7 +12,7 @@ import io.akkord.samples.images.ImagePipeline;
 import io.akkord.samples.learn.PlainLoop;
 import io.akkord.samples.learn.SeededClassifier;
 import io.akkord.storage.Storage;
-import io.akkord.storage.testkit.S3Server;
+import io.akkord.storage.internal.testkit.S3Server;
 import io.akkord.stream.inbox.Inbox;
 import java.io.IOException;
 import java.nio.file.Files;

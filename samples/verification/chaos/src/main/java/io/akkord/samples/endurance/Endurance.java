@@ -16,7 +16,7 @@ import io.akkord.samples.chaos.trial.Trials;
 import io.akkord.samples.chaos.work.RandomGraphs;
 import io.akkord.samples.orders.OrderStream;
 import io.akkord.samples.orders.Releases;
-import io.akkord.storage.testkit.S3Server;
+import io.akkord.storage.internal.testkit.S3Server;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import io.akkord.cluster.process.ProcessCluster;
 import io.akkord.samples.chaos.Diagnosis;
 import io.akkord.samples.chaos.FaultLog;
 import io.akkord.samples.orders.Releases;
-import io.akkord.storage.testkit.S3Server;
+import io.akkord.storage.internal.testkit.S3Server;
 import io.akkord.stream.StreamStatus;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.ProcessCluster.Plan;
 import io.akkord.samples.orders.Releases;
 import io.akkord.samples.support.Place;
-import io.akkord.storage.testkit.S3Server;
+import io.akkord.storage.internal.testkit.S3Server;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

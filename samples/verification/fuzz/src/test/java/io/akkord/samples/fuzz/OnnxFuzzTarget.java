@@ -3,11 +3,11 @@ package io.akkord.samples.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.onnx.format.OnnxCheck;
-import io.akkord.learn.onnx.format.OnnxEdits;
-import io.akkord.learn.onnx.format.OnnxFile;
-import io.akkord.learn.onnx.format.OnnxNode;
-import io.akkord.learn.onnx.format.OnnxWriter;
+import io.akkord.learn.onnx.internal.format.OnnxCheck;
+import io.akkord.learn.onnx.internal.format.OnnxEdits;
+import io.akkord.learn.onnx.internal.format.OnnxFile;
+import io.akkord.learn.onnx.internal.format.OnnxNode;
+import io.akkord.learn.onnx.internal.format.OnnxWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -22,7 +22,7 @@ import io.akkord.learn.svm.Svm;
 import io.akkord.learn.tree.Boosting;
 import io.akkord.learn.tree.Forest;
 import io.akkord.learn.tree.TreeModel;
-import io.akkord.learn.tree.lightgbm.NativeLibrary;
+import io.akkord.learn.tree.internal.lightgbm.NativeLibrary;
 import io.akkord.samples.learn.SampleData;
 import java.util.List;
 import java.util.function.Function;

@@ -3,7 +3,7 @@ package io.akkord.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.storage.testkit.HdfsServer;
+import io.akkord.storage.internal.testkit.HdfsServer;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import org.junit.jupiter.api.Tag;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.storage.Storage.Content;
-import io.akkord.storage.testkit.Server;
+import io.akkord.storage.internal.testkit.Server;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;

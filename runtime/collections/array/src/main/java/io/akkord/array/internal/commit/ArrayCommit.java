@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.store.Concurrently;
-import io.akkord.storage.store.LocalStore;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.store.Permissions;
-import io.akkord.storage.store.Retries;
+import io.akkord.storage.internal.store.Concurrently;
+import io.akkord.storage.internal.store.LocalStore;
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.store.Permissions;
+import io.akkord.storage.internal.store.Retries;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;

@@ -1,9 +1,9 @@
 package io.akkord.array.internal.commit;
 
-import io.akkord.api.scratch.Fsync;
+import io.akkord.api.internal.scratch.Fsync;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.store.Location;
+import io.akkord.storage.internal.store.Location;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.util.HashMap;

@@ -2,12 +2,12 @@ package io.akkord.learn.internal.compat;
 
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
-import io.akkord.learn.fitting.DatasetShards;
+import io.akkord.learn.internal.fitting.DatasetShards;
 import io.akkord.learn.linear.LogisticRegression;
-import io.akkord.learn.linear.solve.Descent;
-import io.akkord.learn.linear.solve.LogLoss;
+import io.akkord.learn.linear.internal.solve.Descent;
+import io.akkord.learn.linear.internal.solve.LogLoss;
 import io.akkord.learn.model.Model;
-import io.akkord.learn.prepare.fitted.Moments;
+import io.akkord.learn.prepare.internal.fitted.Moments;
 import io.akkord.learn.svm.LinearSvm;
 import java.util.List;
 

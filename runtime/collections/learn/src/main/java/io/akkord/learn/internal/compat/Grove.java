@@ -1,11 +1,11 @@
 package io.akkord.learn.internal.compat;
 
 import io.akkord.learn.data.Examples;
-import io.akkord.learn.tree.lightgbm.BinnedRows;
-import io.akkord.learn.tree.lightgbm.Booster;
-import io.akkord.learn.tree.lightgbm.Growth;
-import io.akkord.learn.tree.lightgbm.Tree;
-import io.akkord.learn.tree.lightgbm.UnitScaling;
+import io.akkord.learn.tree.internal.lightgbm.BinnedRows;
+import io.akkord.learn.tree.internal.lightgbm.Booster;
+import io.akkord.learn.tree.internal.lightgbm.Growth;
+import io.akkord.learn.tree.internal.lightgbm.Tree;
+import io.akkord.learn.tree.internal.lightgbm.UnitScaling;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

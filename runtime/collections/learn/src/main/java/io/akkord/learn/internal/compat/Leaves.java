@@ -1,8 +1,8 @@
 package io.akkord.learn.internal.compat;
 
 import io.akkord.learn.data.Examples;
-import io.akkord.learn.fitting.Logits;
-import io.akkord.learn.tree.lightgbm.Tree;
+import io.akkord.learn.internal.fitting.Logits;
+import io.akkord.learn.tree.internal.lightgbm.Tree;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

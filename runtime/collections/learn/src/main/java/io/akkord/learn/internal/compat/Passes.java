@@ -3,8 +3,8 @@ package io.akkord.learn.internal.compat;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
-import io.akkord.learn.linear.solve.Descent;
-import io.akkord.learn.linear.solve.Slope;
+import io.akkord.learn.linear.internal.solve.Descent;
+import io.akkord.learn.linear.internal.solve.Slope;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -3,7 +3,7 @@ package io.akkord.learn.internal.image;
 import io.akkord.image.Image;
 import io.akkord.image.ImageBag;
 import io.akkord.image.internal.EncodedImage;
-import io.akkord.image.kernel.Picture;
+import io.akkord.image.internal.kernel.Picture;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
 import io.akkord.learn.data.ImagePreprocessing;

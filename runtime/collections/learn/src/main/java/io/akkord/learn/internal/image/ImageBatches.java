@@ -1,6 +1,6 @@
 package io.akkord.learn.internal.image;
 
-import io.akkord.bag.flow.Feed;
+import io.akkord.bag.internal.flow.Feed;
 import io.akkord.image.Image;
 import io.akkord.image.OnDamage;
 import io.akkord.image.Processed;

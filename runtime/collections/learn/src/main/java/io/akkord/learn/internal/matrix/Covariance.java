@@ -1,7 +1,7 @@
 package io.akkord.learn.internal.matrix;
 
 import io.akkord.learn.data.Examples;
-import io.akkord.learn.prepare.fitted.Moments;
+import io.akkord.learn.prepare.internal.fitted.Moments;
 import java.util.Arrays;
 import java.util.List;
 

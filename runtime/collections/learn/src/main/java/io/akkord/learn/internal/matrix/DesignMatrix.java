@@ -1,9 +1,9 @@
 package io.akkord.learn.internal.matrix;
 
 import io.akkord.learn.data.Examples;
-import io.akkord.learn.fitting.IdleSlots;
-import io.akkord.learn.fitting.Interrupts;
-import io.akkord.learn.prepare.fitted.Moments;
+import io.akkord.learn.internal.fitting.IdleSlots;
+import io.akkord.learn.internal.fitting.Interrupts;
+import io.akkord.learn.prepare.internal.fitted.Moments;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

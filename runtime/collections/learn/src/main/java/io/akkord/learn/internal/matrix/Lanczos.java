@@ -1,6 +1,6 @@
 package io.akkord.learn.internal.matrix;
 
-import io.akkord.array.dense.Dense;
+import io.akkord.array.internal.dense.Dense;
 import io.akkord.learn.data.LearnException;
 import java.util.ArrayList;
 import java.util.Arrays;

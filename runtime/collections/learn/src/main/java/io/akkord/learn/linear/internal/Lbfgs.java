@@ -1,8 +1,8 @@
 package io.akkord.learn.linear.internal;
 
 import io.akkord.learn.internal.matrix.VectorMath;
-import io.akkord.learn.linear.solve.Slope;
-import io.akkord.learn.prepare.fitted.Moments;
+import io.akkord.learn.linear.internal.solve.Slope;
+import io.akkord.learn.prepare.internal.fitted.Moments;
 
 /**
  * The state of a minimisation. Each pass over the rows tries a step, which is then taken or shortened.

@@ -3,8 +3,8 @@ package io.akkord.learn.linear.internal;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.internal.matrix.DesignMatrix;
 import io.akkord.learn.internal.matrix.VectorMath;
-import io.akkord.learn.linear.solve.Slope;
-import io.akkord.learn.prepare.fitted.Moments;
+import io.akkord.learn.linear.internal.solve.Slope;
+import io.akkord.learn.prepare.internal.fitted.Moments;
 import java.util.Arrays;
 import java.util.stream.DoubleStream;
 

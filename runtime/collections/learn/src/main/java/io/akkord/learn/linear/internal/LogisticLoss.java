@@ -1,6 +1,6 @@
 package io.akkord.learn.linear.internal;
 
-import io.akkord.learn.fitting.Logits;
+import io.akkord.learn.internal.fitting.Logits;
 import io.akkord.learn.internal.matrix.FastMath;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
-import io.akkord.learn.prepare.fitted.Moments;
+import io.akkord.learn.prepare.internal.fitted.Moments;
 import java.util.List;
 
 /** The square of the error beyond epsilon. Scores are standardised labels, so a tolerance means the same in any unit. */

@@ -1,7 +1,7 @@
 package io.akkord.learn.onnx.internal;
 
 import io.akkord.learn.data.ImagePreprocessing;
-import io.akkord.learn.onnx.format.OnnxFile;
+import io.akkord.learn.onnx.internal.format.OnnxFile;
 import java.util.Locale;
 
 /**

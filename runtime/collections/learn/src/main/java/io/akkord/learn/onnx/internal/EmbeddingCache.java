@@ -1,7 +1,7 @@
 package io.akkord.learn.onnx.internal;
 
 import io.akkord.learn.data.ImagePreprocessing;
-import io.akkord.learn.fitting.Digests;
+import io.akkord.learn.internal.fitting.Digests;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.akkord.learn.onnx.internal;
 
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.fitting.Require;
-import io.akkord.learn.onnx.format.OnnxCheck;
-import io.akkord.learn.onnx.format.OnnxEdits;
-import io.akkord.learn.onnx.format.OnnxFile;
+import io.akkord.learn.internal.fitting.Require;
+import io.akkord.learn.onnx.internal.format.OnnxCheck;
+import io.akkord.learn.onnx.internal.format.OnnxEdits;
+import io.akkord.learn.onnx.internal.format.OnnxFile;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.akkord.learn.onnx.internal;
 
 import io.akkord.api.internal.Redaction;
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.fitting.Digests;
-import io.akkord.learn.onnx.format.OnnxCheck;
-import io.akkord.learn.onnx.format.OnnxFile;
+import io.akkord.learn.internal.fitting.Digests;
+import io.akkord.learn.onnx.internal.format.OnnxCheck;
+import io.akkord.learn.onnx.internal.format.OnnxFile;
 
 /** Opens the networks that graphs refer to by the hash of their file. */
 public final class NetworkFiles {

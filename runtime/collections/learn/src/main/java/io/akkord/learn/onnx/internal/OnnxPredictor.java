@@ -6,11 +6,11 @@ import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
-import io.akkord.learn.fitting.Logits;
+import io.akkord.learn.internal.fitting.Logits;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;
 import io.akkord.learn.model.Predictor;
-import io.akkord.learn.onnx.format.OnnxFile;
+import io.akkord.learn.onnx.internal.format.OnnxFile;
 import java.util.Arrays;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
-import io.akkord.learn.onnx.format.OnnxFile;
+import io.akkord.learn.onnx.internal.format.OnnxFile;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.SparseRowsBuilder;
-import io.akkord.learn.prepare.fitted.Moments;
+import io.akkord.learn.prepare.internal.fitted.Moments;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.akkord.stream.internal.compat;
 
-import io.akkord.stream.plan.Head;
+import io.akkord.stream.internal.plan.Head;
 import java.util.List;
 
 /** A keyed operator of a stream of release 0.2. */

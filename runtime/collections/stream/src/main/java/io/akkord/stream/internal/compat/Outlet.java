@@ -2,7 +2,7 @@ package io.akkord.stream.internal.compat;
 
 import io.akkord.api.Operation1;
 import io.akkord.api.Portable;
-import io.akkord.stream.plan.Step;
+import io.akkord.stream.internal.plan.Step;
 import java.util.List;
 import java.util.Optional;
 

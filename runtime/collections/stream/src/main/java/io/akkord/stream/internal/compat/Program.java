@@ -2,9 +2,9 @@ package io.akkord.stream.internal.compat;
 
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.connect.Source;
-import io.akkord.stream.plan.Branch;
-import io.akkord.stream.plan.Head;
-import io.akkord.stream.plan.Rules;
+import io.akkord.stream.internal.plan.Branch;
+import io.akkord.stream.internal.plan.Head;
+import io.akkord.stream.internal.plan.Rules;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.compat;
 
 import io.akkord.api.Operation3;
-import io.akkord.stream.round.Series;
+import io.akkord.stream.internal.round.Series;
 
 /**
  * One graph of a stream of release 0.2. As an operation it is that graph's last task, which submits a round that

@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.files;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.ScratchFolder;
+import io.akkord.api.internal.scratch.ScratchFolder;
 import io.akkord.storage.Storage;
 import io.akkord.stream.connect.StatefulSink.Context;
 import io.akkord.stream.connect.StatefulSink.State;

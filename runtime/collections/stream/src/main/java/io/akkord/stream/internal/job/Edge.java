@@ -3,7 +3,7 @@ package io.akkord.stream.internal.job;
 import io.akkord.api.Operation1;
 import io.akkord.api.Portable;
 import io.akkord.stream.internal.operator.KeyedOperator;
-import io.akkord.stream.plan.Step;
+import io.akkord.stream.internal.plan.Step;
 import java.util.List;
 
 /** Leads the records of a stage through some steps to another stage or to a sink. */

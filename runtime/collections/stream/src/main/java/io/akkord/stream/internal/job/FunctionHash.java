@@ -4,7 +4,7 @@ import io.akkord.api.Operation;
 import io.akkord.api.Portable;
 import io.akkord.api.StableHash;
 import io.akkord.api.internal.reference.KotlinAdapters;
-import io.akkord.bag.exchange.Keys;
+import io.akkord.bag.internal.exchange.Keys;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;

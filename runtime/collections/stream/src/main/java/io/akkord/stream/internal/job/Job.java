@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.job;
 
 import io.akkord.stream.connect.Sink;
-import io.akkord.stream.plan.Step;
+import io.akkord.stream.internal.plan.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

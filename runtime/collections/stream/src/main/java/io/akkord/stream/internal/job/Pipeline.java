@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.job;
 
-import io.akkord.stream.plan.Branch;
-import io.akkord.stream.plan.Head;
+import io.akkord.stream.internal.plan.Branch;
+import io.akkord.stream.internal.plan.Head;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -5,8 +5,8 @@ import io.akkord.stream.connect.Sink;
 import io.akkord.stream.internal.FileSink;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.operator.PanedWindows;
-import io.akkord.stream.plan.Branch;
-import io.akkord.stream.plan.Head;
+import io.akkord.stream.internal.plan.Branch;
+import io.akkord.stream.internal.plan.Head;
 import io.akkord.stream.value.StreamException;
 import java.time.Instant;
 

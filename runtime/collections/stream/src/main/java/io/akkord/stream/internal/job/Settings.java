@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.job;
 
 import io.akkord.api.internal.Added;
-import io.akkord.stream.plan.Rules;
+import io.akkord.stream.internal.plan.Rules;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -3,8 +3,8 @@ package io.akkord.stream.internal.job;
 import io.akkord.api.internal.Added;
 import io.akkord.api.internal.GraphFeature;
 import io.akkord.stream.internal.operator.KeyedOperator;
+import io.akkord.stream.internal.plan.Head;
 import io.akkord.stream.internal.state.DeclaredTypes;
-import io.akkord.stream.plan.Head;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package io.akkord.stream.internal.points;
 
 import io.akkord.api.internal.Surroundings;
-import io.akkord.storage.store.AccessPoints;
-import io.akkord.stream.client.Clients;
+import io.akkord.storage.internal.store.AccessPoints;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.connect.StatefulSink;
+import io.akkord.stream.internal.client.Clients;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

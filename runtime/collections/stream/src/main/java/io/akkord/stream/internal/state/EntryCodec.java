@@ -3,7 +3,7 @@ package io.akkord.stream.internal.state;
 import io.akkord.api.AkkordException;
 import io.akkord.api.TaskCodec;
 import io.akkord.api.internal.StateCodec;
-import io.akkord.bag.exchange.Keys;
+import io.akkord.bag.internal.exchange.Keys;
 import io.akkord.stream.internal.store.ByteReader;
 import io.akkord.stream.internal.store.ByteWriter;
 import io.akkord.stream.value.StreamException;

@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.state;
 
 import io.akkord.api.StableHash;
-import io.akkord.bag.exchange.Keys;
+import io.akkord.bag.internal.exchange.Keys;
 import io.akkord.stream.internal.store.ByteWriter;
 import java.util.Arrays;
 import java.util.Comparator;

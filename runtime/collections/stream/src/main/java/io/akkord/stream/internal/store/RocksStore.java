@@ -3,7 +3,7 @@ package io.akkord.stream.internal.store;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.internal.memory.MemoryBudget;
-import io.akkord.api.scratch.LibraryFolder;
+import io.akkord.api.internal.scratch.LibraryFolder;
 import io.akkord.storage.Storage;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.value.StreamException;

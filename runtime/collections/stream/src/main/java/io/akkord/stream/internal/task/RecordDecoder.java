@@ -2,11 +2,11 @@ package io.akkord.stream.internal.task;
 
 import io.akkord.api.Operation1;
 import io.akkord.api.OperationRefusedException;
-import io.akkord.bag.flow.RecordFunction;
+import io.akkord.bag.internal.flow.RecordFunction;
 import io.akkord.stream.connect.SourceRecord;
 import io.akkord.stream.internal.Outages;
 import io.akkord.stream.internal.operator.Values;
-import io.akkord.stream.plan.Decoders;
+import io.akkord.stream.internal.plan.Decoders;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 

@@ -7,7 +7,7 @@ import io.akkord.api.StreamFigures;
 import io.akkord.api.Task;
 import io.akkord.stream.internal.IncarnationIds;
 import io.akkord.stream.internal.job.Pipeline;
-import io.akkord.stream.round.Series;
+import io.akkord.stream.internal.round.Series;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.akkord.table.internal.avro;
 
 import io.akkord.storage.StoredFile;
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.source.file.ColumnNames;
+import io.akkord.table.internal.source.file.FileSet;
+import io.akkord.table.internal.source.staging.Encoding;
+import io.akkord.table.internal.value.SqlType;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.file.ColumnNames;
-import io.akkord.table.source.file.FileSet;
-import io.akkord.table.source.staging.Encoding;
-import io.akkord.table.value.SqlType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package io.akkord.table.internal.avro;
 
-import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.internal.source.file.ColumnNames;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

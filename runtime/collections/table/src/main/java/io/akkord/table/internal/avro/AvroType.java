@@ -3,8 +3,8 @@ package io.akkord.table.internal.avro;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.akkord.formats.avro.AvroInput;
-import io.akkord.table.source.staging.ColumnBuffer;
-import io.akkord.table.source.staging.Encoding;
+import io.akkord.table.internal.source.staging.ColumnBuffer;
+import io.akkord.table.internal.source.staging.Encoding;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 

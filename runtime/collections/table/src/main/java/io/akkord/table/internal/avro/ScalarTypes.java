@@ -1,8 +1,8 @@
 package io.akkord.table.internal.avro;
 
 import io.akkord.formats.avro.AvroInput;
-import io.akkord.table.source.staging.ColumnBuffer;
-import io.akkord.table.source.staging.Encoding;
+import io.akkord.table.internal.source.staging.ColumnBuffer;
+import io.akkord.table.internal.source.staging.Encoding;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,11 +1,11 @@
 package io.akkord.table.internal.convert;
 
 import io.akkord.api.internal.UnicodeText;
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.value.SqlType;
+import io.akkord.table.internal.value.ToJava;
+import io.akkord.table.internal.value.TypeInference;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.SqlType;
-import io.akkord.table.value.ToJava;
-import io.akkord.table.value.TypeInference;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings values of any class into the form in which {@link io.akkord.table.value.ToEngine} writes a type, and refuses those that
+ * Brings values of any class into the form in which {@link io.akkord.table.internal.value.ToEngine} writes a type, and refuses those that
  * the engine's cast would change. A struct becomes the list of its fields. For one thread.
  */
 public final class Conformed {

@@ -1,9 +1,9 @@
 package io.akkord.table.internal.convert;
 
+import io.akkord.table.internal.value.JavaTypes;
+import io.akkord.table.internal.value.NamedValues;
 import io.akkord.table.schema.Interval;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.JavaTypes;
-import io.akkord.table.value.NamedValues;
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;

@@ -1,14 +1,14 @@
 package io.akkord.table.internal.convert;
 
 import io.akkord.api.Task;
-import io.akkord.table.engine.Partition;
+import io.akkord.table.internal.engine.Partition;
+import io.akkord.table.internal.value.FromEngine;
+import io.akkord.table.internal.value.GivenRows;
+import io.akkord.table.internal.value.NamedValues;
+import io.akkord.table.internal.value.Names;
+import io.akkord.table.internal.value.SqlType;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.FromEngine;
-import io.akkord.table.value.GivenRows;
-import io.akkord.table.value.NamedValues;
-import io.akkord.table.value.Names;
-import io.akkord.table.value.SqlType;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.akkord.table.internal.convert;
 
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.table.internal.value.FromEngine;
+import io.akkord.table.internal.value.SqlType;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.FromEngine;
-import io.akkord.table.value.SqlType;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;

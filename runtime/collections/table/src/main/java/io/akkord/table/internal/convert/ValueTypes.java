@@ -1,10 +1,10 @@
 package io.akkord.table.internal.convert;
 
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.value.SqlType;
+import io.akkord.table.internal.value.SqlType.Kind;
+import io.akkord.table.internal.value.TypeInference;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.SqlType;
-import io.akkord.table.value.SqlType.Kind;
-import io.akkord.table.value.TypeInference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -4,8 +4,8 @@ import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.database.Connections.Use;
+import io.akkord.table.internal.write.WriteOptions.Mode;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.write.WriteOptions.Mode;
 import java.io.IOException;
 import java.util.Optional;
 

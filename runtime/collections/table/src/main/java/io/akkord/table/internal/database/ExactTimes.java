@@ -2,8 +2,8 @@ package io.akkord.table.internal.database;
 
 import io.akkord.database.Dialect;
 import io.akkord.table.internal.jdbc.TargetColumn;
+import io.akkord.table.internal.value.TimesOfTexts;
 import io.akkord.table.schema.Interval;
-import io.akkord.table.value.TimesOfTexts;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.time.DateTimeException;

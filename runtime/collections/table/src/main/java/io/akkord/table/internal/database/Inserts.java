@@ -1,6 +1,6 @@
 package io.akkord.table.internal.database;
 
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.jdbc.Packets;
 import io.akkord.table.internal.jdbc.TargetColumn;
 import java.sql.PreparedStatement;

@@ -1,8 +1,8 @@
 package io.akkord.table.internal.database;
 
+import io.akkord.table.internal.value.Names;
+import io.akkord.table.internal.value.SqlType;
 import io.akkord.table.schema.Column;
-import io.akkord.table.value.Names;
-import io.akkord.table.value.SqlType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

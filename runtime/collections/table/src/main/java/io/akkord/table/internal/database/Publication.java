@@ -1,9 +1,9 @@
 package io.akkord.table.internal.database;
 
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.jdbc.TargetColumn;
+import io.akkord.table.internal.write.WriteOptions.Mode;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.write.WriteOptions.Mode;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

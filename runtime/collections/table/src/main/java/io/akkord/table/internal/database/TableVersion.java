@@ -1,7 +1,7 @@
 package io.akkord.table.internal.database;
 
 import io.akkord.database.Identifiers;
-import io.akkord.table.value.Names;
+import io.akkord.table.internal.value.Names;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.akkord.table.internal.database;
 
-import io.akkord.table.source.jdbc.Database;
-import io.akkord.table.write.WriteOptions.Mode;
+import io.akkord.table.internal.source.jdbc.Database;
+import io.akkord.table.internal.write.WriteOptions.Mode;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package io.akkord.table.internal.database;
 
-import io.akkord.table.engine.Sql;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.internal.jdbc.TargetColumn;
+import io.akkord.table.internal.value.FromEngine;
+import io.akkord.table.internal.value.SqlType;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.FromEngine;
-import io.akkord.table.value.SqlType;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.List;

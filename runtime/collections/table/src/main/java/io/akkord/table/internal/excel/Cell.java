@@ -1,7 +1,7 @@
 package io.akkord.table.internal.excel;
 
-import io.akkord.table.source.cell.Cells;
-import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.internal.source.cell.Cells;
+import io.akkord.table.internal.source.file.ColumnNames;
 
 /**
  * A cell that is not empty.

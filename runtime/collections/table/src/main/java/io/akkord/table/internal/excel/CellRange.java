@@ -1,6 +1,6 @@
 package io.akkord.table.internal.excel;
 
-import io.akkord.table.source.GivenOptions;
+import io.akkord.table.internal.source.GivenOptions;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;

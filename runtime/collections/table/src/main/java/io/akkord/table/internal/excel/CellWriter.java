@@ -1,13 +1,13 @@
 package io.akkord.table.internal.excel;
 
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.table.internal.source.cell.CellFormat;
+import io.akkord.table.internal.source.cell.CellReader;
+import io.akkord.table.internal.source.cell.CellType;
+import io.akkord.table.internal.source.cell.Convention;
+import io.akkord.table.internal.source.file.ColumnNames;
+import io.akkord.table.internal.source.staging.ColumnBuffer;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.cell.CellFormat;
-import io.akkord.table.source.cell.CellReader;
-import io.akkord.table.source.cell.CellType;
-import io.akkord.table.source.cell.Convention;
-import io.akkord.table.source.file.ColumnNames;
-import io.akkord.table.source.staging.ColumnBuffer;
 
 /** Stages the cells of one column in its type, with the readers that CSV uses. */
 final class CellWriter {

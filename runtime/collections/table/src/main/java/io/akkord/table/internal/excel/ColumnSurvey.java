@@ -1,9 +1,9 @@
 package io.akkord.table.internal.excel;
 
-import io.akkord.table.source.cell.CellType;
-import io.akkord.table.source.cell.Cells;
-import io.akkord.table.source.file.ColumnNames;
-import io.akkord.table.source.staging.ColumnBuffer;
+import io.akkord.table.internal.source.cell.CellType;
+import io.akkord.table.internal.source.cell.Cells;
+import io.akkord.table.internal.source.file.ColumnNames;
+import io.akkord.table.internal.source.staging.ColumnBuffer;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

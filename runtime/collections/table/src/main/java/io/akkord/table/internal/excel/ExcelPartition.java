@@ -1,16 +1,16 @@
 package io.akkord.table.internal.excel;
 
-import io.akkord.table.engine.Partition;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.engine.Workspace;
 import io.akkord.table.format.Option;
+import io.akkord.table.internal.engine.Partition;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.engine.Workspace;
+import io.akkord.table.internal.source.GivenOptions;
+import io.akkord.table.internal.source.cell.CellType;
+import io.akkord.table.internal.source.file.ColumnNames;
+import io.akkord.table.internal.source.file.Piece;
+import io.akkord.table.internal.source.staging.StagedRows;
+import io.akkord.table.internal.value.Names;
 import io.akkord.table.schema.Column;
-import io.akkord.table.source.GivenOptions;
-import io.akkord.table.source.cell.CellType;
-import io.akkord.table.source.file.ColumnNames;
-import io.akkord.table.source.file.Piece;
-import io.akkord.table.source.staging.StagedRows;
-import io.akkord.table.value.Names;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.akkord.table.internal.excel;
 
-import io.akkord.table.source.GivenOptions;
-import io.akkord.table.source.cell.CellFormat;
-import io.akkord.table.source.cell.CellType;
-import io.akkord.table.source.cell.Convention;
-import io.akkord.table.source.cell.Typing;
+import io.akkord.table.internal.source.GivenOptions;
+import io.akkord.table.internal.source.cell.CellFormat;
+import io.akkord.table.internal.source.cell.CellType;
+import io.akkord.table.internal.source.cell.Convention;
+import io.akkord.table.internal.source.cell.Typing;
 import java.util.Optional;
 
 /** The options of a sheet. {@link io.akkord.table.format.ExcelOptions} says what each means. They travel as a list of options. */

@@ -3,7 +3,7 @@ package io.akkord.table.internal.excel;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.api.internal.UnicodeText;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Workspace;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.akkord.table.internal.excel;
 
-import io.akkord.table.source.cell.Cells;
+import io.akkord.table.internal.source.cell.Cells;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.akkord.table.internal.excel;
 
-import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.internal.source.file.ColumnNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.akkord.table.internal.excel;
 
 import io.akkord.storage.StoredFile;
+import io.akkord.table.internal.source.cell.Cells;
+import io.akkord.table.internal.source.file.ColumnNames;
+import io.akkord.table.internal.source.file.FileSet;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.cell.Cells;
-import io.akkord.table.source.file.ColumnNames;
-import io.akkord.table.source.file.FileSet;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.akkord.table.internal.excel;
 
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.storage.StoredFile;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Workspace;
+import io.akkord.table.internal.source.file.ColumnNames;
+import io.akkord.table.internal.source.file.FileSet;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.file.ColumnNames;
-import io.akkord.table.source.file.FileSet;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.akkord.table.internal.excel;
 
 import com.ctc.wstx.api.WstxInputProperties;
 import com.ctc.wstx.stax.WstxInputFactory;
-import io.akkord.storage.store.BlockStream;
+import io.akkord.storage.internal.store.BlockStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.regex.Pattern;

@@ -14,7 +14,7 @@ import io.akkord.api.TaskFailedException;
 import io.akkord.api.TaskStatus;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.Surroundings;
-import io.akkord.table.query.Runner;
+import io.akkord.table.internal.query.Runner;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

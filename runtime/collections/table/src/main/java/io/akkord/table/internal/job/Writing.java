@@ -2,7 +2,7 @@ package io.akkord.table.internal.job;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.Task;
-import io.akkord.table.query.Runner;
+import io.akkord.table.internal.query.Runner;
 import io.akkord.table.schema.TableException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.akkord.table.internal.lake;
 
 import io.akkord.storage.Storage;
+import io.akkord.table.internal.source.parquet.Deletes;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.parquet.Deletes;
 import java.io.IOException;
 
 /**

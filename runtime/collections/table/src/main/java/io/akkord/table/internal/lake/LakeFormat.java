@@ -1,7 +1,7 @@
 package io.akkord.table.internal.lake;
 
 import io.akkord.storage.Storage;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.schema.TableException;
 import java.io.IOException;
 import java.util.ServiceLoader;

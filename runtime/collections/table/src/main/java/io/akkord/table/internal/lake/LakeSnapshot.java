@@ -1,8 +1,8 @@
 package io.akkord.table.internal.lake;
 
 import io.akkord.table.internal.scan.Filter;
-import io.akkord.table.source.parquet.Deletes;
-import io.akkord.table.source.parquet.TableField;
+import io.akkord.table.internal.source.parquet.Deletes;
+import io.akkord.table.internal.source.parquet.TableField;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package io.akkord.table.internal.lake;
 
 import io.akkord.api.Task;
 import io.akkord.storage.Storage;
-import io.akkord.table.engine.Workspace;
 import io.akkord.table.format.Option;
+import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.internal.scan.PrunableSource;
 import io.akkord.table.internal.scan.Value;
+import io.akkord.table.internal.source.GivenOptions;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.GivenOptions;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;

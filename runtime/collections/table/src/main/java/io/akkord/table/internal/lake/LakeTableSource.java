@@ -1,6 +1,6 @@
 package io.akkord.table.internal.lake;
 
-import io.akkord.table.source.TableSource;
+import io.akkord.table.internal.source.TableSource;
 
 /** A source whose files belong to one table of Delta Lake or Iceberg. */
 public interface LakeTableSource extends TableSource {

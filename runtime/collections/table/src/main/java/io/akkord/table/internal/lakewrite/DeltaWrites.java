@@ -1,12 +1,12 @@
 package io.akkord.table.internal.lakewrite;
 
 import io.akkord.table.format.DeltaCommit;
-import io.akkord.table.query.Relation;
-import io.akkord.table.query.Runner;
+import io.akkord.table.internal.query.Relation;
+import io.akkord.table.internal.query.Runner;
+import io.akkord.table.internal.value.GivenRows;
+import io.akkord.table.internal.write.WriteOptions;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.GivenRows;
-import io.akkord.table.write.WriteOptions;
 import java.io.IOException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;

@@ -1,11 +1,11 @@
 package io.akkord.table.internal.lakewrite;
 
-import io.akkord.table.engine.Binding;
-import io.akkord.table.engine.Workspace;
-import io.akkord.table.function.MacroBinding;
+import io.akkord.table.internal.engine.Binding;
+import io.akkord.table.internal.engine.Workspace;
+import io.akkord.table.internal.function.MacroBinding;
+import io.akkord.table.internal.source.sql.SqlTokens;
+import io.akkord.table.internal.write.WriteOptions.Condition;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.sql.SqlTokens;
-import io.akkord.table.write.WriteOptions.Condition;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.akkord.table.internal.lakewrite;
 
-import io.akkord.table.engine.Binding;
-import io.akkord.table.engine.Workspace;
-import io.akkord.table.write.WriteOptions.Condition;
+import io.akkord.table.internal.engine.Binding;
+import io.akkord.table.internal.engine.Workspace;
+import io.akkord.table.internal.write.WriteOptions.Condition;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;

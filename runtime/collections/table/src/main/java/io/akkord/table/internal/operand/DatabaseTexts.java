@@ -1,11 +1,11 @@
 package io.akkord.table.internal.operand;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.plan.syntax.Trees;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.plan.syntax.Trees;
+import io.akkord.table.internal.value.Parameter;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.Parameter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

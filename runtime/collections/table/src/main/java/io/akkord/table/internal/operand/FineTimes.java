@@ -1,9 +1,9 @@
 package io.akkord.table.internal.operand;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.plan.syntax.Trees;
-import io.akkord.table.value.Parameter;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.plan.syntax.Trees;
+import io.akkord.table.internal.value.Parameter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package io.akkord.table.internal.operand;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.akkord.table.engine.Binding;
-import io.akkord.table.plan.syntax.Dialect;
-import io.akkord.table.plan.syntax.NotDistributable;
+import io.akkord.table.internal.engine.Binding;
+import io.akkord.table.internal.plan.syntax.Dialect;
+import io.akkord.table.internal.plan.syntax.NotDistributable;
+import io.akkord.table.internal.value.Parameter;
 import io.akkord.table.schema.Column;
-import io.akkord.table.value.Parameter;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

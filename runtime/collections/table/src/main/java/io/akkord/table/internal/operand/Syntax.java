@@ -2,9 +2,9 @@ package io.akkord.table.internal.operand;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.akkord.table.plan.syntax.Dialect;
-import io.akkord.table.plan.syntax.Trees;
-import io.akkord.table.value.Parameter;
+import io.akkord.table.internal.plan.syntax.Dialect;
+import io.akkord.table.internal.plan.syntax.Trees;
+import io.akkord.table.internal.value.Parameter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

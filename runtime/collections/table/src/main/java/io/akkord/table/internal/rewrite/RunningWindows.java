@@ -1,16 +1,16 @@
 package io.akkord.table.internal.rewrite;
 
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.plan.exchange.Aggregate;
+import io.akkord.table.internal.plan.exchange.Fragment;
+import io.akkord.table.internal.plan.exchange.SortKey;
+import io.akkord.table.internal.plan.exchange.Stages;
+import io.akkord.table.internal.plan.exchange.Summaries;
+import io.akkord.table.internal.plan.exchange.Summaries.Extent;
+import io.akkord.table.internal.plan.syntax.Expression;
+import io.akkord.table.internal.plan.syntax.Field;
 import io.akkord.table.internal.rewrite.WindowCall.Reach;
 import io.akkord.table.internal.rewrite.WindowCall.Trait;
-import io.akkord.table.plan.exchange.Aggregate;
-import io.akkord.table.plan.exchange.Fragment;
-import io.akkord.table.plan.exchange.SortKey;
-import io.akkord.table.plan.exchange.Stages;
-import io.akkord.table.plan.exchange.Summaries;
-import io.akkord.table.plan.exchange.Summaries.Extent;
-import io.akkord.table.plan.syntax.Expression;
-import io.akkord.table.plan.syntax.Field;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.akkord.table.internal.rewrite;
 
-import io.akkord.table.engine.Sql;
-import io.akkord.table.plan.exchange.Fragment;
-import io.akkord.table.plan.exchange.Partitioning;
-import io.akkord.table.plan.exchange.Stages;
-import io.akkord.table.plan.exchange.Summaries;
-import io.akkord.table.plan.syntax.Dialect;
-import io.akkord.table.plan.syntax.Expression;
-import io.akkord.table.plan.syntax.Field;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.plan.exchange.Fragment;
+import io.akkord.table.internal.plan.exchange.Partitioning;
+import io.akkord.table.internal.plan.exchange.Stages;
+import io.akkord.table.internal.plan.exchange.Summaries;
+import io.akkord.table.internal.plan.syntax.Dialect;
+import io.akkord.table.internal.plan.syntax.Expression;
+import io.akkord.table.internal.plan.syntax.Field;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.akkord.table.internal.rewrite;
 
+import io.akkord.table.internal.plan.exchange.Determinism;
+import io.akkord.table.internal.plan.exchange.Fragment;
+import io.akkord.table.internal.plan.exchange.SortKey;
+import io.akkord.table.internal.plan.exchange.Stages;
+import io.akkord.table.internal.plan.exchange.Summaries;
+import io.akkord.table.internal.plan.syntax.Expression;
+import io.akkord.table.internal.plan.syntax.Field;
 import io.akkord.table.internal.rewrite.WindowCall.Bound;
 import io.akkord.table.internal.rewrite.WindowCall.Reach;
 import io.akkord.table.internal.rewrite.WindowCall.Trait;
-import io.akkord.table.plan.exchange.Determinism;
-import io.akkord.table.plan.exchange.Fragment;
-import io.akkord.table.plan.exchange.SortKey;
-import io.akkord.table.plan.exchange.Stages;
-import io.akkord.table.plan.exchange.Summaries;
-import io.akkord.table.plan.syntax.Expression;
-import io.akkord.table.plan.syntax.Field;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

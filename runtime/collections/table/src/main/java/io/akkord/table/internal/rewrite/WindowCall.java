@@ -1,10 +1,10 @@
 package io.akkord.table.internal.rewrite;
 
-import io.akkord.table.engine.Sql;
-import io.akkord.table.plan.exchange.Aggregate;
-import io.akkord.table.plan.exchange.SortKey;
-import io.akkord.table.plan.syntax.Expression;
-import io.akkord.table.plan.syntax.Field;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.plan.exchange.Aggregate;
+import io.akkord.table.internal.plan.exchange.SortKey;
+import io.akkord.table.internal.plan.syntax.Expression;
+import io.akkord.table.internal.plan.syntax.Field;
 import java.util.List;
 import java.util.Set;
 

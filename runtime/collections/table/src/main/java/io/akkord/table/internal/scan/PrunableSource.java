@@ -1,10 +1,10 @@
 package io.akkord.table.internal.scan;
 
-import io.akkord.table.engine.Partition;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Partition;
+import io.akkord.table.internal.engine.Workspace;
+import io.akkord.table.internal.source.TableFacts;
+import io.akkord.table.internal.source.TableSource;
 import io.akkord.table.schema.Column;
-import io.akkord.table.source.TableFacts;
-import io.akkord.table.source.TableSource;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.akkord.table.internal.scan;
 
-import io.akkord.table.engine.Sql;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import java.sql.SQLException;

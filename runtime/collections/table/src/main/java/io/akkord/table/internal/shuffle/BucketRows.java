@@ -1,9 +1,9 @@
 package io.akkord.table.internal.shuffle;
 
 import io.akkord.api.Blob;
-import io.akkord.table.engine.Partition;
-import io.akkord.table.engine.Rows;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Partition;
+import io.akkord.table.internal.engine.Rows;
+import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.schema.Column;
 import java.io.IOException;
 import java.util.List;

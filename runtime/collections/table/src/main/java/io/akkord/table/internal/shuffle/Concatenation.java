@@ -1,10 +1,10 @@
 package io.akkord.table.internal.shuffle;
 
 import io.akkord.api.Blob;
-import io.akkord.table.engine.Workspace;
-import io.akkord.table.source.staging.PlainParquet;
-import io.akkord.table.source.thrift.Struct;
-import io.akkord.table.source.thrift.StructBuilder;
+import io.akkord.table.internal.engine.Workspace;
+import io.akkord.table.internal.source.staging.PlainParquet;
+import io.akkord.table.internal.source.thrift.Struct;
+import io.akkord.table.internal.source.thrift.StructBuilder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

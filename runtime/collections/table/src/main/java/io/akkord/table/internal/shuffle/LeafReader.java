@@ -1,6 +1,6 @@
 package io.akkord.table.internal.shuffle;
 
-import io.akkord.table.source.thrift.Struct;
+import io.akkord.table.internal.source.thrift.Struct;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

@@ -1,6 +1,6 @@
 package io.akkord.table.internal.shuffle;
 
-import io.akkord.table.source.staging.PlainParquet;
+import io.akkord.table.internal.source.staging.PlainParquet;
 import java.nio.ByteBuffer;
 import java.util.List;
 

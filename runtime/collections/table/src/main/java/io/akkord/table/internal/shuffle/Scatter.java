@@ -1,13 +1,13 @@
 package io.akkord.table.internal.shuffle;
 
 import io.akkord.api.Parts;
-import io.akkord.table.engine.Partition;
-import io.akkord.table.engine.Rows;
-import io.akkord.table.engine.Sink;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Partition;
+import io.akkord.table.internal.engine.Rows;
+import io.akkord.table.internal.engine.Sink;
+import io.akkord.table.internal.engine.Workspace;
+import io.akkord.table.internal.source.thrift.Struct;
+import io.akkord.table.internal.source.thrift.StructBuilder;
 import io.akkord.table.schema.Column;
-import io.akkord.table.source.thrift.Struct;
-import io.akkord.table.source.thrift.StructBuilder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.akkord.table.internal.statement;
 
 import static java.util.Map.entry;
 
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.schema.Column;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.akkord.table.internal.statement;
 
-import io.akkord.table.source.sql.SqlTokens;
+import io.akkord.table.internal.source.sql.SqlTokens;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;

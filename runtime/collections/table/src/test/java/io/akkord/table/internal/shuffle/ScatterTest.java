@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Blob;
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Provisions;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.engine.Workspace;
+import io.akkord.api.internal.scratch.Provisions;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.schema.Column;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -2,13 +2,13 @@ package io.akkord.table.internal.delta;
 
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.engine.Workspace;
 import io.akkord.table.internal.delta.statistics.StructStatistics;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.engine.Workspace;
+import io.akkord.table.internal.source.parquet.MappedParquet;
+import io.akkord.table.internal.source.parquet.TableField;
+import io.akkord.table.internal.value.SqlType;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.parquet.MappedParquet;
-import io.akkord.table.source.parquet.TableField;
-import io.akkord.table.value.SqlType;
 import io.delta.kernel.data.FilteredColumnarBatch;
 import io.delta.kernel.engine.FileReadResult;
 import io.delta.kernel.engine.ParquetHandler;

@@ -1,6 +1,6 @@
 package io.akkord.table.internal.delta;
 
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Workspace;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

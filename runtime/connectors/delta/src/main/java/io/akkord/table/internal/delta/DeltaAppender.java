@@ -1,12 +1,12 @@
 package io.akkord.table.internal.delta;
 
 import io.akkord.storage.Storage;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.internal.lakewrite.DeltaWrites;
+import io.akkord.table.internal.value.GivenRows;
+import io.akkord.table.internal.write.WriteOptions;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.GivenRows;
-import io.akkord.table.write.WriteOptions;
 import java.io.IOException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;

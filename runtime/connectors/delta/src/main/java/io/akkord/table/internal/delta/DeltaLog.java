@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.store.Concurrently;
+import io.akkord.storage.internal.store.Concurrently;
 import io.akkord.table.internal.delta.files.LogListing;
 import io.akkord.table.internal.lake.LibraryErrors;
 import io.akkord.table.internal.lake.SeekableFile;

@@ -1,7 +1,7 @@
 package io.akkord.table.internal.delta;
 
-import io.akkord.table.source.parquet.TableField;
-import io.akkord.table.value.SqlType;
+import io.akkord.table.internal.source.parquet.TableField;
+import io.akkord.table.internal.value.SqlType;
 import io.delta.kernel.types.ArrayType;
 import io.delta.kernel.types.DataType;
 import io.delta.kernel.types.DecimalType;

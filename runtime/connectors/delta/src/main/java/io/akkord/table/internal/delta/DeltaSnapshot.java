@@ -1,15 +1,15 @@
 package io.akkord.table.internal.delta;
 
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.lake.DeletionVector;
 import io.akkord.table.internal.lake.LakeSnapshot;
 import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.internal.scan.Bounds;
 import io.akkord.table.internal.scan.Filter;
 import io.akkord.table.internal.scan.Value;
-import io.akkord.table.source.file.ColumnNames;
-import io.akkord.table.source.parquet.Deletes;
-import io.akkord.table.source.parquet.TableField;
+import io.akkord.table.internal.source.file.ColumnNames;
+import io.akkord.table.internal.source.parquet.Deletes;
+import io.akkord.table.internal.source.parquet.TableField;
 import io.delta.kernel.types.StructField;
 import io.delta.kernel.types.StructType;
 import java.io.IOException;

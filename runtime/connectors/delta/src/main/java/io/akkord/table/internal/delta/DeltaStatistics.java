@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.akkord.table.internal.scan.Bounds;
 import io.akkord.table.internal.scan.Value;
-import io.akkord.table.source.parquet.TableField;
+import io.akkord.table.internal.source.parquet.TableField;
 import java.math.BigDecimal;
 import java.util.Optional;
 

@@ -1,17 +1,17 @@
 package io.akkord.table.internal.delta;
 
 import io.akkord.api.Task;
-import io.akkord.table.engine.Partition;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Partition;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.internal.lake.LakeListing;
 import io.akkord.table.internal.lake.LakeSnapshot;
 import io.akkord.table.internal.lake.LakeTableSource;
 import io.akkord.table.internal.scan.Filter;
 import io.akkord.table.internal.scan.PrunableSource;
 import io.akkord.table.internal.scan.Pushdown;
+import io.akkord.table.internal.source.parquet.TableField;
 import io.akkord.table.schema.Column;
-import io.akkord.table.source.parquet.TableField;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

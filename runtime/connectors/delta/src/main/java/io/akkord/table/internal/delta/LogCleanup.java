@@ -2,7 +2,7 @@ package io.akkord.table.internal.delta;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.store.Concurrently;
+import io.akkord.storage.internal.store.Concurrently;
 import io.akkord.table.internal.delta.files.LogListing;
 import io.delta.kernel.internal.TableConfig;
 import java.io.IOException;

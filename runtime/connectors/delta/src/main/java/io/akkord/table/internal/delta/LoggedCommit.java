@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.store.Concurrently;
+import io.akkord.storage.internal.store.Concurrently;
 import io.akkord.table.format.DeltaCommit;
 import io.akkord.table.internal.lake.SeekableFile;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.akkord.table.internal.delta;
 
-import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.scan.Value;
+import io.akkord.table.internal.value.Names;
+import io.akkord.table.internal.value.SqlType;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.value.Names;
-import io.akkord.table.value.SqlType;
 import io.delta.kernel.types.ArrayType;
 import io.delta.kernel.types.DataType;
 import io.delta.kernel.types.MapType;

@@ -2,8 +2,8 @@ package io.akkord.table.internal.delta;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.storage.StoredFile;
-import io.akkord.table.engine.Workspace;
 import io.akkord.table.internal.delta.statistics.StructStatistics;
+import io.akkord.table.internal.engine.Workspace;
 import io.delta.kernel.data.ColumnarBatch;
 import io.delta.kernel.data.FilteredColumnarBatch;
 import io.delta.kernel.data.Row;

@@ -2,8 +2,8 @@ package io.akkord.table.internal.delta;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.delta.TableDefinition.Protocol;
+import io.akkord.table.internal.source.parquet.TableField;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.parquet.TableField;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.storage.Storage;
-import io.akkord.storage.testkit.MockS3;
+import io.akkord.storage.internal.testkit.MockS3;
 import io.akkord.table.DeltaTable;
 import io.akkord.table.format.TableVersion;
 import io.delta.kernel.internal.deletionvectors.Base85Codec;

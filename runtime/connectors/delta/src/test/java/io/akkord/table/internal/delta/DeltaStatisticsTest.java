@@ -4,8 +4,8 @@ import static io.akkord.table.internal.delta.files.LogListing.prefix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.akkord.storage.testkit.PythonScript;
-import io.akkord.storage.testkit.Warnings;
+import io.akkord.storage.internal.testkit.PythonScript;
+import io.akkord.storage.internal.testkit.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.GraphId;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.testkit.MockS3;
+import io.akkord.storage.internal.testkit.MockS3;
 import io.akkord.table.DeltaTable;
 import io.akkord.table.Table;
 import io.akkord.table.TableWriter;

@@ -3,13 +3,13 @@ package io.akkord.table.internal.delta;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.storage.Storage;
-import io.akkord.storage.testkit.Jars;
-import io.akkord.storage.testkit.PythonScript;
+import io.akkord.storage.internal.testkit.Jars;
+import io.akkord.storage.internal.testkit.PythonScript;
 import io.akkord.table.DeltaTable;
 import io.akkord.table.TableWriter;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.engine.Workspace;
 import io.akkord.table.format.TableVersion;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.engine.Workspace;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.akkord.table.internal.iceberg;
 
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.internal.lake.DeletionVector;
 import io.akkord.table.internal.lake.LakeFormat;
 import io.akkord.table.internal.lake.LakeSnapshot;

@@ -1,8 +1,8 @@
 package io.akkord.table.internal.iceberg;
 
-import io.akkord.table.engine.Sql;
-import io.akkord.table.source.parquet.TableField;
-import io.akkord.table.value.SqlType;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.source.parquet.TableField;
+import io.akkord.table.internal.value.SqlType;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.akkord.table.internal.iceberg;
 
 import io.akkord.storage.Storage;
-import io.akkord.storage.store.Concurrently;
+import io.akkord.storage.internal.store.Concurrently;
 import io.akkord.table.internal.lake.DeletionVector;
 import io.akkord.table.internal.lake.LakeSnapshot;
 import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.internal.scan.Filter;
+import io.akkord.table.internal.source.parquet.Deletes;
+import io.akkord.table.internal.source.parquet.TableField;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.parquet.Deletes;
-import io.akkord.table.source.parquet.TableField;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

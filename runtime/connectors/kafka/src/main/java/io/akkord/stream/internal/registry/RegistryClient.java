@@ -1,8 +1,8 @@
 package io.akkord.stream.internal.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.akkord.storage.web.Exchange;
-import io.akkord.stream.client.Clients;
+import io.akkord.storage.internal.web.Exchange;
+import io.akkord.stream.internal.client.Clients;
 import io.akkord.stream.value.StreamException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

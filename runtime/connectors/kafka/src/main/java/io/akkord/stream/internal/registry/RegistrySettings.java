@@ -2,7 +2,7 @@ package io.akkord.stream.internal.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.akkord.stream.client.SettingsFile;
+import io.akkord.stream.internal.client.SettingsFile;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.util.Base64;

@@ -1,7 +1,7 @@
 package io.akkord.storage.internal.zstd;
 
 import io.airlift.compress.zstd.ZstdInputStream;
-import io.akkord.storage.store.BlockStream;
+import io.akkord.storage.internal.store.BlockStream;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.FilterInputStream;

@@ -1,7 +1,7 @@
 package io.akkord.samples.bench.exchange;
 
-import io.akkord.table.engine.Partition;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.engine.Partition;
+import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.schema.Column;
 import java.util.List;
 import java.util.Set;

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
-@EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
+@EnabledIf(
+        value = "io.akkord.learn.tree.internal.lightgbm.NativeLibrary#loads",
+        disabledReason = "LightGBM lacks OpenMP")
 class LearnBenchTest {
 
     @Test

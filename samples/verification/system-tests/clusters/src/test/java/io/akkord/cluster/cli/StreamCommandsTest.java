@@ -35,7 +35,7 @@ import io.akkord.stream.StreamOptions;
 import io.akkord.stream.Streams;
 import io.akkord.stream.Windows;
 import io.akkord.stream.inbox.Inbox;
-import io.akkord.stream.round.Series;
+import io.akkord.stream.internal.round.Series;
 import io.akkord.stream.table.ParquetFiles;
 import io.akkord.table.Tables;
 import java.io.ByteArrayOutputStream;
@@ -283,7 +283,8 @@ public class StreamCommandsTest {
                 .flatMap(query -> ShippedQueries.unknownIn(query, served))
                 .isEmpty();
         assertThat(metricNames(served))
-                .isEqualTo(metricNames(Files.readString(Path.of("../../../../docs/guides/observability/monitoring.md"))));
+                .isEqualTo(
+                        metricNames(Files.readString(Path.of("../../../../docs/guides/observability/monitoring.md"))));
         assertThat(command("list", "--json").out()).containsPattern("\"losses\":1,\"stateBytes\":[1-9]");
         done("ada", "delete", "lossy");
         await(StreamCommandsTest::metrics, "^(?!(?s:.*)lossy)");

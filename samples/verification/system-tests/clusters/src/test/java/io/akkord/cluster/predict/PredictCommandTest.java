@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.array.Block;
-import io.akkord.array.store.Npy;
+import io.akkord.array.internal.store.Npy;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.node.ClusterAccess;
@@ -22,7 +22,7 @@ import io.akkord.learn.Inference;
 import io.akkord.learn.Models;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.model.Model;
-import io.akkord.learn.onnx.format.OnnxWriter;
+import io.akkord.learn.onnx.internal.format.OnnxWriter;
 import io.akkord.learn.prepare.Prepare;
 import io.akkord.learn.tree.Boosting;
 import io.akkord.table.Tables;
@@ -45,7 +45,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Trains and predicts on a node that allows learning, one folder, and nothing else. */
 @Timeout(300)
-@EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
+@EnabledIf(
+        value = "io.akkord.learn.tree.internal.lightgbm.NativeLibrary#loads",
+        disabledReason = "LightGBM lacks OpenMP")
 class PredictCommandTest {
 
     @TempDir

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(600)
-@EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
+@EnabledIf(
+        value = "io.akkord.learn.tree.internal.lightgbm.NativeLibrary#loads",
+        disabledReason = "LightGBM lacks OpenMP")
 @Tag("release")
 class LargeTrainingTest {
 

@@ -16,7 +16,7 @@ import io.akkord.array.Linear;
 import io.akkord.array.NumpyFiles;
 import io.akkord.array.ZarrArrays;
 import io.akkord.storage.Storage;
-import io.akkord.storage.testkit.S3Server;
+import io.akkord.storage.internal.testkit.S3Server;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;

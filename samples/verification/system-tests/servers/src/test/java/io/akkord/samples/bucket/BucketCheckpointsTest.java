@@ -21,7 +21,7 @@ import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.checkpoint.SupportFiles;
 import io.akkord.execution.fetch.StoreWaits;
 import io.akkord.storage.Storage;
-import io.akkord.storage.testkit.S3Server;
+import io.akkord.storage.internal.testkit.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

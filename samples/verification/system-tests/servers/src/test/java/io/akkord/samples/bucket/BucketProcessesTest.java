@@ -9,7 +9,7 @@ import io.akkord.api.Session;
 import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.NodeProcess;
 import io.akkord.storage.Storage;
-import io.akkord.storage.testkit.S3Server;
+import io.akkord.storage.internal.testkit.S3Server;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import io.akkord.api.Session;
 import io.akkord.formats.json.JsonText;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
-import io.akkord.storage.testkit.S3Server;
+import io.akkord.storage.internal.testkit.S3Server;
 import io.akkord.stream.StreamOptions;
 import io.akkord.stream.Streams;
 import io.akkord.stream.connect.BatchId;

@@ -3,7 +3,7 @@ package io.akkord.samples.clicks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.RejectedRecordsException;
 import io.akkord.stream.connect.StatefulSink;

@@ -13,9 +13,9 @@ import io.akkord.learn.data.Dataset;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.Prepare;
 import io.akkord.learn.tree.Boosting;
-import io.akkord.storage.testkit.HdfsServer;
-import io.akkord.storage.testkit.S3Server;
-import io.akkord.storage.testkit.Server;
+import io.akkord.storage.internal.testkit.HdfsServer;
+import io.akkord.storage.internal.testkit.S3Server;
+import io.akkord.storage.internal.testkit.Server;
 import io.akkord.table.DeltaTable;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
@@ -93,7 +93,9 @@ class SameAnswerTest {
     }
 
     @Test
-    @EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
+    @EnabledIf(
+            value = "io.akkord.learn.tree.internal.lightgbm.NativeLibrary#loads",
+            disabledReason = "LightGBM lacks OpenMP")
     void aModelIsSavedReplacedAndLoadedInS3AndHdfs() throws IOException {
         Dataset data = Datasets.in(akkord).of(new double[][] {{1}, {2}, {4}}).number(3, 5, 9);
         Model first = akkord.compute(Prepare.steps(Prepare.oneHot("x0"), Prepare.scale())

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.akkord.api.TaskEnvironment;
-import io.akkord.api.scratch.Provisions;
+import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.cluster.postgres.Mosquitto;
 import io.akkord.samples.sensors.Uplink;
 import io.akkord.stream.connect.Range;

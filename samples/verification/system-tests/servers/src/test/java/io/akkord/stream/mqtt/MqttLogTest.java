@@ -7,7 +7,7 @@ import io.akkord.Akkord;
 import io.akkord.api.Session;
 import io.akkord.bag.Bags;
 import io.akkord.storage.Storage;
-import io.akkord.storage.testkit.S3Server;
+import io.akkord.storage.internal.testkit.S3Server;
 import io.akkord.stream.StreamOptions;
 import io.akkord.stream.Streams;
 import io.akkord.stream.connect.Range;

@@ -1,7 +1,7 @@
 package io.akkord.learn.tree.internal.forest;
 
 import io.akkord.learn.data.Rows;
-import io.akkord.learn.fitting.IdleSlots;
+import io.akkord.learn.internal.fitting.IdleSlots;
 import io.akkord.learn.tree.internal.rows.RadixSort;
 import io.akkord.learn.tree.internal.rows.RowFile;
 import io.akkord.learn.tree.internal.rows.RowSource;

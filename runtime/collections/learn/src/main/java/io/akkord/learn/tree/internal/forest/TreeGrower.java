@@ -2,9 +2,9 @@ package io.akkord.learn.tree.internal.forest;
 
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.SparseRowsBuilder;
-import io.akkord.learn.fitting.Interrupts;
-import io.akkord.learn.tree.lightgbm.Growth;
-import io.akkord.learn.tree.lightgbm.Tree;
+import io.akkord.learn.internal.fitting.Interrupts;
+import io.akkord.learn.tree.internal.lightgbm.Growth;
+import io.akkord.learn.tree.internal.lightgbm.Tree;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -4,7 +4,7 @@ import io.akkord.api.Task;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.fitting.DatasetShards;
+import io.akkord.learn.internal.fitting.DatasetShards;
 import java.util.Optional;
 
 /**

@@ -8,7 +8,7 @@ import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Partition;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.SparseIndex;
-import io.akkord.learn.fitting.Interrupts;
+import io.akkord.learn.internal.fitting.Interrupts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

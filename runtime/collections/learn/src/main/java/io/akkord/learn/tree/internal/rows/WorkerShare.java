@@ -2,7 +2,7 @@ package io.akkord.learn.tree.internal.rows;
 
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.memory.MemoryBudget;
-import io.akkord.learn.fitting.Interrupts;
+import io.akkord.learn.internal.fitting.Interrupts;
 import java.util.function.Supplier;
 
 /** Reserves memory for the tasks that grow trees on one worker, and divides its idle slots among them. Safe for use by several threads. */

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.store.Entry;
+import io.akkord.storage.internal.store.Entry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;

@@ -1,7 +1,7 @@
 package io.akkord.table.internal.delta.statistics;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.akkord.table.value.SqlType;
+import io.akkord.table.internal.value.SqlType;
 import io.delta.kernel.types.DataType;
 import io.delta.kernel.types.StructField;
 import io.delta.kernel.types.StructType;

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.value.SqlType;
+import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.value.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 

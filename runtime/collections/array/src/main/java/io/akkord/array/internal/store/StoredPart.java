@@ -1,0 +1,25 @@
+package io.akkord.array.internal.store;
+
+import io.akkord.array.DType;
+import io.akkord.array.Region;
+import io.akkord.array.Shapes;
+import java.util.Arrays;
+
+/**
+ * A part of an array in files, as the task that reads it has it.
+ *
+ * @param path or URL of the file or the directory; must mean the same on all workers
+ * @param type of the elements when the graph was built
+ */
+public record StoredPart(String path, DType type, Region region) {
+
+    /** Refuses what has been replaced by another array since the graph was built. */
+    void check(DType typeNow, long... shapeNow) {
+        if (typeNow != type || !Arrays.equals(shapeNow, region.whole())) {
+            throw new IllegalStateException(
+                    ArrayFile.of(path) + " is an array of " + typeNow + " of shape " + Shapes.text(shapeNow)
+                            + " now, but was one of " + type + " of shape " + Shapes.text(region.whole())
+                            + " when the graph was built; open it again");
+        }
+    }
+}

@@ -1,7 +1,0 @@
-package io.akkord.bag.flow;
-
-/** A function within one task. Unlike an operation it never travels, so no stored graph knows its name. */
-@FunctionalInterface
-public interface RecordFunction<A, B> {
-    B apply(A record) throws Exception;
-}

@@ -1,5 +1,0 @@
-/** What stands in image files beside the pixels: formats, sizes, orientation, damage. */
-@NullMarked
-package io.akkord.image.format;
-
-import org.jspecify.annotations.NullMarked;

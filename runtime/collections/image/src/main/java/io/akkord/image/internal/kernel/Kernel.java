@@ -1,0 +1,38 @@
+package io.akkord.image.internal.kernel;
+
+import io.akkord.image.raster.ImageException;
+import io.akkord.image.raster.Raster;
+
+/** Who works on pixels. Safe for use by several threads; a picture is for one. */
+public interface Kernel {
+
+    /** The name under which people know it. */
+    String name();
+
+    /**
+     * Decodes a file, upright however the camera was held. A grey image has one channel, and any other has red, green and blue.
+     * Transparency and colour profiles are ignored.
+     *
+     * @param name for messages
+     * @throws ImageException if it is no image, is damaged, or is too large
+     */
+    Picture decode(String name, byte[] encoded, Decoding decoding);
+
+    /** Decodes a file at its full size, with 8 bits per sample. */
+    default Picture decode(String name, byte[] encoded, long mostPixels) {
+        return decode(name, encoded, new Decoding(mostPixels, false, 1));
+    }
+
+    /** Takes a copy of a raster. */
+    Picture of(Raster raster);
+
+    /** OpenCV where it loads, else the JDK. Set the system property {@code akkord.image.kernel=java} to have the JDK. */
+    static Kernel best() {
+        return Kernels.BEST;
+    }
+
+    /** The one without native code. */
+    static Kernel java() {
+        return Kernels.JAVA;
+    }
+}

@@ -1,0 +1,108 @@
+package io.akkord.image.internal.kernel;
+
+import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_ANYCOLOR;
+import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_ANYDEPTH;
+import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_IGNORE_ORIENTATION;
+
+import io.akkord.image.internal.format.ByteInput;
+import io.akkord.image.internal.format.ImageFormat;
+import io.akkord.image.internal.format.ImageHeader;
+import io.akkord.image.internal.format.JpegEnd;
+import io.akkord.image.internal.format.Pages;
+import io.akkord.image.raster.ImageException;
+import io.akkord.image.raster.Raster;
+import org.bytedeco.javacpp.BytePointer;
+import org.bytedeco.opencv.global.opencv_core;
+import org.bytedeco.opencv.global.opencv_imgcodecs;
+import org.bytedeco.opencv.opencv_core.Mat;
+
+/** OpenCV, one thread a task: slots share the processors already. */
+final class OpenCvKernel implements Kernel {
+
+    private OpenCvKernel() {}
+
+    /**
+     * Loads the libraries.
+     *
+     * @throws LinkageError if there are none for this platform
+     */
+    static Kernel load() {
+        opencv_core.setNumThreads(1);
+        return new OpenCvKernel();
+    }
+
+    @Override
+    public String name() {
+        return "opencv";
+    }
+
+    @Override
+    public Picture decode(String name, byte[] encoded, Decoding decoding) {
+        ImageHeader header = decoding.check(name, encoded);
+        if (!header.isPlain()) {
+            return byJdk(name, encoded, decoding);
+        }
+        JpegEnd.check(name, encoded);
+        // OpenCV cuts 16 bits of a PNG file to their upper bytes, but it would round those of a TIFF file.
+        boolean allBits =
+                header.format() == ImageFormat.TIFF || (header.format() == ImageFormat.PNG && decoding.keepsDepth());
+        Mat image = unpack(name, encoded, flags(decoding.reductionOf(header)) | (allBits ? IMREAD_ANYDEPTH : 0));
+        if (!image.empty()) {
+            Pages.warnOfFurther(name, new ByteInput(encoded));
+            OpenCvPicture stored = new OpenCvPicture(image, image.channels() == 3);
+            if (stored.has16Bits() && !decoding.keepsDepth()) {
+                try (stored) {
+                    return Orientation.upright(stored.upperBytes(), encoded);
+                }
+            }
+            return Orientation.upright(stored, encoded);
+        }
+        image.close();
+        if (header.format() == ImageFormat.TIFF) {
+            // It refuses tiles that are longer than they need to be, as tifffile writes them.
+            return byJdk(name, encoded, decoding);
+        }
+        throw new ImageException("the image " + name + " is damaged, or in a format that OpenCV does not know");
+    }
+
+    private Picture byJdk(String name, byte[] encoded, Decoding decoding) {
+        try (Picture picture = Kernel.java().decode(name, encoded, decoding)) {
+            return of(picture.raster());
+        }
+    }
+
+    /** The flags for a reduction are independent of those for the channels, although their names mention grayscale. */
+    private static int flags(int reduction) {
+        int scale = switch (reduction) {
+            case 2 -> opencv_imgcodecs.IMREAD_REDUCED_GRAYSCALE_2;
+            case 4 -> opencv_imgcodecs.IMREAD_REDUCED_GRAYSCALE_4;
+            case 8 -> opencv_imgcodecs.IMREAD_REDUCED_GRAYSCALE_8;
+            default -> 0;
+        };
+        return scale | IMREAD_ANYCOLOR | IMREAD_IGNORE_ORIENTATION;
+    }
+
+    private static Mat unpack(String name, byte[] encoded, int flags) {
+        try (BytePointer bytes = new BytePointer(encoded);
+                Mat buffer = new Mat(1, encoded.length, opencv_core.CV_8UC1, bytes)) {
+            return opencv_imgcodecs.imdecode(buffer, flags);
+        } catch (RuntimeException e) {
+            if (isLackOfMemory(e)) {
+                throw new OutOfMemoryError(
+                        "there is not enough native memory to decode " + name + ": " + e.getMessage());
+            }
+            throw new ImageException("the image " + name + " is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    /** OpenCV reports a failed allocation like any other error, but it says nothing about the file. */
+    private static boolean isLackOfMemory(RuntimeException failure) {
+        String message = String.valueOf(failure.getMessage());
+        return message.contains("Insufficient memory") || message.contains("bad_alloc");
+    }
+
+    @Override
+    public Picture of(Raster raster) {
+        return OpenCvPicture.of(raster);
+    }
+}

@@ -1,5 +1,0 @@
-/** The solvers of linear models. For the learners only; immutable, for any thread. */
-@NullMarked
-package io.akkord.learn.linear.solve;
-
-import org.jspecify.annotations.NullMarked;

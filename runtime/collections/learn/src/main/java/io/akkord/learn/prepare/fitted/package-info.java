@@ -1,5 +1,0 @@
-/** What preparations find out about the training data, and the transforms that they become. For {@code io.akkord.learn} and its workers; values. */
-@NullMarked
-package io.akkord.learn.prepare.fitted;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,93 @@
+package io.akkord.learn.prepare.internal.fitted;
+
+import io.akkord.api.Task;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.DatasetTraits;
+import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.LearnException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/** The values that some features have, each once and sorted. */
+public record Categories(List<Feature> features, int most, List<List<String>> values) {
+
+    public Categories {
+        features = List.copyOf(features);
+        values = values.stream().map(List::copyOf).toList();
+    }
+
+    public static Task<Categories> ofAll(Dataset data, List<String> columns, int most) {
+        Layout layout = data.layout();
+        List<Feature> features =
+                columns.stream().map(name -> Feature.of(layout, name)).toList();
+        Task<Categories> none =
+                Task.literal(new Categories(features, most, Collections.nCopies(features.size(), List.of())));
+        return Task.reduce(
+                data.sparseTasks().stream()
+                        .map(examples -> Task.combine(Categories::seenIn, none, examples))
+                        .toList(),
+                8,
+                Categories::plus);
+    }
+
+    /** For workers. */
+    public Categories seenIn(Examples examples) {
+        return with(column -> features.get(column).valuesIn(examples.rows()).stream());
+    }
+
+    /** For workers. */
+    public Categories plus(Categories other) {
+        return with(column -> other.values.get(column).stream());
+    }
+
+    private Categories with(IntFunction<Stream<String>> more) {
+        List<List<String>> all = new ArrayList<>();
+        for (int column = 0; column < features.size(); column++) {
+            all.add(Stream.concat(values.get(column).stream(), more.apply(column))
+                    .distinct()
+                    .sorted()
+                    .toList());
+            if (all.get(column).size() > most) {
+                throw new LearnException("\"" + features.get(column).name() + "\" has more than " + most
+                        + " different values; leave it out if it is an identifier, use Prepare.words for"
+                        + " free text, or raise the limit with Prepare.oneHot(...).withMostCategories");
+            }
+        }
+        return new Categories(features, most, all);
+    }
+
+    /** Refuses features whose values were merged, warns of those whose values are too rare to learn from, and reports those with rounded values. */
+    void check(Dataset data, Consumer<String> onRounded) {
+        long rows = data.count();
+        List<String> merged =
+                data.traits().flatMap(DatasetTraits::mergedColumns).orElse(List.of());
+        for (int i = 0; i < features.size(); i++) {
+            String name = "\"" + features.get(i).name() + "\"";
+            if (merged.contains(features.get(i).name())) {
+                throw new LearnException(
+                        name
+                                + " has integers of 16 or more digits that a dataset cannot keep apart as categories; cast the column to VARCHAR");
+            }
+            List<String> own = values.get(i);
+            if (own.size() > Math.max(50, rows / 2)) {
+                warn(name + " has " + own.size() + " categories in " + rows
+                        + " rows; leave it out if it is an identifier, or use Prepare.words for free text");
+            }
+            if (!features.get(i).isText()
+                    && own.stream()
+                            .anyMatch(value -> !value.isEmpty() && Math.abs(Double.parseDouble(value)) >= 0x1p53)) {
+                onRounded.accept(name + " has numbers of 16 or more digits, so nearby values are rounded to one"
+                        + " category; cast the column to VARCHAR");
+            }
+        }
+    }
+
+    static void warn(String message) {
+        System.getLogger(Categories.class.getName()).log(System.Logger.Level.WARNING, message);
+    }
+}

@@ -1,5 +1,0 @@
-/** Trees as LightGBM grows, writes and reads them. For {@code io.akkord.learn.tree} only; records are for any thread. */
-@NullMarked
-package io.akkord.learn.tree.lightgbm;
-
-import org.jspecify.annotations.NullMarked;

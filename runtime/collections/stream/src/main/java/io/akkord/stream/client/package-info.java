@@ -1,5 +1,0 @@
-/** What a worker keeps between the batches of its streams, and the settings of its clients. Connectors use it from any thread. */
-@NullMarked
-package io.akkord.stream.client;
-
-import org.jspecify.annotations.NullMarked;

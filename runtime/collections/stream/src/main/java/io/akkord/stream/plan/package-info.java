@@ -1,5 +1,0 @@
-/** What a stream does, as a value that travels. Immutable. */
-@NullMarked
-package io.akkord.stream.plan;
-
-import org.jspecify.annotations.NullMarked;

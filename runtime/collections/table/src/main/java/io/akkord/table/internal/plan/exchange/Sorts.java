@@ -1,0 +1,42 @@
+package io.akkord.table.internal.plan.exchange;
+
+import java.util.List;
+
+/** Orders and limits. The order of a table is that of its partitions, and within each that of its rows. */
+public final class Sorts {
+    private final Stages stages;
+
+    public Sorts(Stages stages) {
+        this.stages = stages;
+    }
+
+    /** Each task sorts one range of the keys. */
+    public Fragment sort(Fragment input, List<SortKey> order) {
+        Fragment rows = Ranges.measuredIfStored(stages, input);
+        return sortEach(Ranges.exchange(stages, rows, order, Ranges.count(stages, rows)), order);
+    }
+
+    private static Fragment sortEach(Fragment input, List<SortKey> order) {
+        return order.isEmpty() ? input : input.followedBy(SortKey.clause(order)).byPartition(Determinism.SAME_ROWS);
+    }
+
+    /** So many rows behind an offset, by an order if there is one: no partition sends more than could be among them. */
+    public Fragment top(Fragment input, List<SortKey> order, long count, long offset) {
+        Fragment candidates =
+                input.partitions() == 1 ? input : stages.gather(topOfEach(input, order, count + offset, 0));
+        return topOfEach(candidates, order, count, offset);
+    }
+
+    private static Fragment topOfEach(Fragment input, List<SortKey> order, long count, long offset) {
+        return sortEach(input, order)
+                .followedBy("LIMIT " + count + (offset == 0 ? "" : " OFFSET " + offset))
+                .expecting(Math.min(input.rows(), (double) count * input.partitions()))
+                .limitedTo((double) count)
+                .byOrder();
+    }
+
+    /** A clause that chooses among all rows, such as a limit in percent. */
+    public Fragment choose(Fragment input, List<SortKey> order, String clause) {
+        return sortEach(stages.gather(input), order).followedBy(clause).byPartition(Determinism.NONE);
+    }
+}

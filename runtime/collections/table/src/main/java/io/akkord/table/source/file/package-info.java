@@ -1,2 +1,0 @@
-/** What tables of all formats do with files: find them, match their columns, share them out. For sources only; values, for any thread. */
-package io.akkord.table.source.file;

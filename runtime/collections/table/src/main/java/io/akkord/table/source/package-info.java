@@ -1,2 +1,0 @@
-/** What a query knows of where rows come from. For the library only; values, for any thread. */
-package io.akkord.table.source;

@@ -1,2 +1,0 @@
-/** Stores of objects, through OpenDAL. For this module; any thread. */
-package io.akkord.storage.bucket;

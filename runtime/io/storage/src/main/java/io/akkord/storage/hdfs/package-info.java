@@ -1,2 +1,0 @@
-/** HDFS, and its client by WebHDFS. For this module and further clients; any thread. */
-package io.akkord.storage.hdfs;

@@ -1,0 +1,2 @@
+/** Stores of objects, through OpenDAL. For this module; any thread. */
+package io.akkord.storage.internal.bucket;

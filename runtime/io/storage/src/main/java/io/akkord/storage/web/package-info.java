@@ -1,2 +1,0 @@
-/** Files on web servers, and requests by HTTP. For this module; any thread. */
-package io.akkord.storage.web;
