@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.protocol.SealedTypes;
 
 /** Tells Jackson how the core's messages, which have no annotations, name the kind of a nested command. */
 final class ProtocolModule extends SimpleModule {
@@ -38,10 +39,8 @@ final class ProtocolModule extends SimpleModule {
         super("akkord-protocol");
         setMixInAnnotation(GraphCommand.class, Named.class);
         setMixInAnnotation(GatewayCommand.Signed.class, Signed.class);
-        for (Class<?> command : GraphCommand.class.getPermittedSubclasses()) {
-            if (command.isRecord()) {
-                registerSubtypes(new NamedType(command, command.getSimpleName()));
-            }
+        for (Class<?> command : SealedTypes.records(GraphCommand.class)) {
+            registerSubtypes(new NamedType(command, command.getSimpleName()));
         }
     }
 }

@@ -41,10 +41,10 @@ import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.LeaseReply;
 import io.akkord.core.protocol.Recipient;
+import io.akkord.core.protocol.SealedTypes;
 import io.akkord.core.protocol.WorkerCommand;
 import io.akkord.core.quota.Usage;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,9 +76,7 @@ public final class RemoteMessages {
 
     /** The permitted records of a sealed interface. */
     public static List<Class<?>> records(Class<?> protocol) {
-        return Arrays.stream(protocol.getPermittedSubclasses())
-                .filter(Class::isRecord)
-                .toList();
+        return SealedTypes.records(protocol);
     }
 
     public static GraphStatus status() {

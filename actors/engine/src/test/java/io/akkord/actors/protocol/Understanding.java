@@ -6,7 +6,7 @@ import akka.actor.UnhandledMessage;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.util.Arrays;
+import io.akkord.core.protocol.SealedTypes;
 import java.util.List;
 
 /** Whether actors understand every message of their protocol. */
@@ -23,20 +23,12 @@ public final class Understanding {
             ActorTestKit kit, ActorRef<T> actor, List<Class<?>> protocol, List<? extends T> messages, T stranger) {
         assertThat(messages.stream().<Class<?>>map(Object::getClass).distinct().toList())
                 .containsExactlyInAnyOrderElementsOf(protocol.stream()
-                        .flatMap(each -> records(each).stream())
+                        .flatMap(each -> SealedTypes.records(each).stream())
                         .toList());
         TestProbe<UnhandledMessage> unhandled = kit.createUnhandledMessageProbe();
         messages.forEach(actor::tell);
         actor.tell(stranger);
         assertThat(unhandled.receiveMessage(java.time.Duration.ofSeconds(30)).message())
                 .isSameAs(stranger);
-    }
-
-    private static List<Class<?>> records(Class<?> protocol) {
-        return protocol.isRecord()
-                ? List.of(protocol)
-                : Arrays.stream(protocol.getPermittedSubclasses())
-                        .filter(Class::isRecord)
-                        .toList();
     }
 }

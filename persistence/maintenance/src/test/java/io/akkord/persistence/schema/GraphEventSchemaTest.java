@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Schedule;
 import io.akkord.core.message.Failure;
+import io.akkord.core.protocol.SealedTypes;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.time.ZoneId;
 import java.util.Arrays;
@@ -27,7 +28,7 @@ class GraphEventSchemaTest {
 
     @Test
     void everyEventOfTheCoreHasATypeAndASample() {
-        List<String> types = Arrays.stream(GraphEvent.class.getPermittedSubclasses())
+        List<String> types = SealedTypes.records(GraphEvent.class).stream()
                 .map(Class::getSimpleName)
                 .toList();
 

@@ -2,9 +2,9 @@ package io.akkord.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.core.protocol.SealedTypes;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.simulation.scenario.FaultSet;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class SoakTest {
         assertThat(copied).as("copies of stragglers").isPositive();
         assertThat(happened)
                 .as("facts that some seed led to; if one is missing the simulation is too tame")
-                .containsExactlyInAnyOrderElementsOf(Arrays.stream(GraphEvent.class.getPermittedSubclasses())
+                .containsExactlyInAnyOrderElementsOf(SealedTypes.records(GraphEvent.class).stream()
                         // A journal that loses its end breaks most invariants by design; LostCommitsTest covers it.
                         .filter(type -> type != GraphEvent.EventsLost.class)
                         // No simulated operator resets a workflow; WorkflowSweepsTest covers it.
