@@ -104,38 +104,57 @@ public final class AdminEndpoint {
     private CompletionStage<AdminReply> answer(AdminCommand command) {
         ActorSystem<?> system = context.getSystem();
         LiveJournal journal = new LiveJournal(system, node.settings().storage().backend());
-        if (command instanceof AdminCommand.GetNodes) {
-            return new NodeSurvey(system).nodes(node.directory());
-        } else if (command instanceof AdminCommand.GetActivity get) {
-            return new WorkerQuestions(system, node.directory(), node.host()).activity(get);
-        } else if (command instanceof AdminCommand.ConvertSignal signal) {
-            return new WorkerQuestions(system, node.directory(), node.host()).convert(signal);
-
-        } else if (command instanceof AdminCommand.GetWorkload get) {
-            return new WorkloadSurvey(system, node.worker()).answer(get);
-        } else if (command instanceof AdminCommand.GetPools get) {
-            return PoolReports.get(system).answer(get);
-        } else if (command instanceof AdminCommand.ListHistories list) {
-            return journal.histories(list.behind());
-        } else if (command instanceof AdminCommand.ListNames list) {
-            return LiveJournal.names(node.index().orElseThrow(), list.behind());
-        } else if (command instanceof AdminCommand.SearchGraphs search) {
-            return node.search().apply(search);
-        } else if (command instanceof AdminCommand.ReadEvents read) {
-            return journal.events(read);
-        } else if (command instanceof AdminCommand.ReadMeasurements read) {
-            return fromFiles(() ->
-                    MeasurementFiles.beside(node.settings().storage().journal()).read(read.file(), read.offset()));
-        } else if (command instanceof AdminCommand.ListStateFiles list) {
-            return fromFiles(() -> new AdminReply.StateFileNames(stateFiles().of(list.stream()).stream()
-                    .filter(file -> file.compareTo(list.behind()) > 0)
-                    .limit(PAGE_FILES)
-                    .toList()));
-        } else if (command instanceof AdminCommand.ReadStateFile read) {
-            return fromFiles(() -> new AdminReply.StateBytes(stateFiles().read(read.file(), read.offset())));
-        } else if (command instanceof AdminCommand.ReadCode read) {
-            CodeFiles code = new CodeFiles(node.settings().storage().checkpoints());
-            return fromFiles(() -> new AdminReply.StateBytes(code.read(read.hash(), read.offset())));
+        switch (command) {
+            case AdminCommand.GetNodes _ -> {
+                return new NodeSurvey(system).nodes(node.directory());
+            }
+            case AdminCommand.GetActivity get -> {
+                return new WorkerQuestions(system, node.directory(), node.host()).activity(get);
+            }
+            case AdminCommand.ConvertSignal signal -> {
+                return new WorkerQuestions(system, node.directory(), node.host()).convert(signal);
+            }
+            case AdminCommand.GetWorkload get -> {
+                return new WorkloadSurvey(system, node.worker()).answer(get);
+            }
+            case AdminCommand.GetPools get -> {
+                return PoolReports.get(system).answer(get);
+            }
+            case AdminCommand.ListHistories(var behind, var _) -> {
+                return journal.histories(behind);
+            }
+            case AdminCommand.ListNames(var behind, var _) -> {
+                return LiveJournal.names(node.index().orElseThrow(), behind);
+            }
+            case AdminCommand.SearchGraphs search -> {
+                return node.search().apply(search);
+            }
+            case AdminCommand.ReadEvents read -> {
+                return journal.events(read);
+            }
+            case AdminCommand.ReadMeasurements(var file, var offset, var _) -> {
+                return fromFiles(
+                        () -> MeasurementFiles.beside(node.settings().storage().journal())
+                                .read(file, offset));
+            }
+            case AdminCommand.ListStateFiles(var stream, var behind, var _) -> {
+                return fromFiles(() -> new AdminReply.StateFileNames(stateFiles().of(stream).stream()
+                        .filter(file -> file.compareTo(behind) > 0)
+                        .limit(PAGE_FILES)
+                        .toList()));
+            }
+            case AdminCommand.ReadStateFile(var file, var offset, var _) -> {
+                return fromFiles(() -> new AdminReply.StateBytes(stateFiles().read(file, offset)));
+            }
+            case AdminCommand.ReadCode(var hash, var offset, var _) -> {
+                CodeFiles code = new CodeFiles(node.settings().storage().checkpoints());
+                return fromFiles(() -> new AdminReply.StateBytes(code.read(hash, offset)));
+            }
+            case AdminCommand.GetLoad _,
+                    AdminCommand.Identify _,
+                    AdminCommand.GetEnd _,
+                    AdminCommand.LocateResults _,
+                    AdminCommand.Signed _ -> {}
         }
         return CompletableFuture.completedStage(
                 command instanceof AdminCommand.LocateResults

@@ -92,8 +92,32 @@ public record LiveJournal(ActorSystem<?> system, JournalBackend backend) {
     private static long beganMillis(List<EventEnvelope> first) {
         for (EventEnvelope envelope : first) {
             GraphEvent event = RecordDecoder.decode((JournalRecord) envelope.event(), GraphEventSchema.INSTANCE);
-            if (!(event instanceof GraphEvent.GraphPruned)) {
-                return event instanceof GraphEvent.EpochStarted ? envelope.timestamp() : 0;
+            switch (event) {
+                case GraphEvent.GraphPruned _ -> {}
+                case GraphEvent.EpochStarted _ -> {
+                    return envelope.timestamp();
+                }
+                case GraphEvent.EventsLost _,
+                        GraphEvent.TimelineEntered _,
+                        GraphEvent.ResultsCarried _,
+                        GraphEvent.GraphRestated _,
+                        GraphEvent.RunBegan _,
+                        GraphEvent.RunRequested _,
+                        GraphEvent.RunInherited _,
+                        GraphEvent.OfSubmission _,
+                        GraphEvent.OfAttempt _,
+                        GraphEvent.OfIntervention _,
+                        GraphEvent.OfResult _,
+                        GraphEvent.OfWorker _,
+                        GraphEvent.OfCall _,
+                        GraphEvent.OfChoice _,
+                        GraphEvent.OfWait _,
+                        GraphEvent.OfCode _,
+                        GraphEvent.OfControl _,
+                        GraphEvent.OfEnd _,
+                        GraphEvent.OfSchedule _ -> {
+                    return 0;
+                }
             }
         }
         return 0;

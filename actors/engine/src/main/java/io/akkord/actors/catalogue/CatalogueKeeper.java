@@ -84,16 +84,27 @@ public final class CatalogueKeeper extends AbstractBehavior<CatalogueCommand> {
     private Behavior<CatalogueCommand> onCommand(CatalogueCommand command) {
         Optional<CatalogueReply> unusable =
                 catalogue.damage().map(found -> new CatalogueReply.Unusable(found.message()));
-        if (unusable.isPresent() && command instanceof CatalogueCommand.EnterGraph enter) {
-            enter.replyTo().tell(unusable.get());
-        } else if (unusable.isPresent() && command instanceof CatalogueCommand.ListGraphs list) {
-            list.replyTo().tell(unusable.get());
-        } else if (unusable.isPresent() && command instanceof CatalogueCommand.AdmitGraph admit) {
-            admit.replyTo().tell(unusable.get());
-        } else if (unusable.isPresent() && command instanceof GraphCatalogue.PruneNow prune) {
-            prune.done().complete(false);
-        } else {
+        if (unusable.isEmpty()) {
             catalogue.tell(command);
+            return this;
+        }
+        switch (command) {
+            case CatalogueCommand.EnterGraph enter -> enter.replyTo().tell(unusable.get());
+            case CatalogueCommand.ListGraphs(var replyTo) -> replyTo.tell(unusable.get());
+            case CatalogueCommand.AdmitGraph admit -> admit.replyTo().tell(unusable.get());
+            case GraphCatalogue.PruneNow(var done) -> done.complete(false);
+            case CatalogueCommand.LeaveGraph _,
+                    CatalogueCommand.GraphAwake _,
+                    CatalogueCommand.GraphAsleep _,
+                    CatalogueCommand.WakeLater _,
+                    CatalogueCommand.GraphGone _,
+                    CatalogueCommand.GraphStays _,
+                    CatalogueCommand.ToArbiter _,
+                    CatalogueCommand.ReportUsage _,
+                    CatalogueCommand.ClaimSlots _,
+                    CatalogueCommand.QueueGraph _,
+                    CatalogueCommand.ReleaseSlots _,
+                    CatalogueCommand.Local _ -> catalogue.tell(command);
         }
         return this;
     }

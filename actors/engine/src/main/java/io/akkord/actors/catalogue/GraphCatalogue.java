@@ -126,12 +126,28 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     }
 
     private Effect<CatalogueEvent, CatalogueState> onCommand(CatalogueCommand command) {
-        if (command instanceof Run run) {
-            run.action().run();
-        } else if (command instanceof PruneNow prune) {
-            catalogue().pruneNow(() -> prune.done().complete(true));
-        } else if (!catalogue().handle(command)) {
-            return Effect().unhandled();
+        switch (command) {
+            case Run(var action) -> action.run();
+            case PruneNow(var done) -> catalogue().pruneNow(() -> done.complete(true));
+            case CatalogueCommand.EnterGraph _,
+                    CatalogueCommand.LeaveGraph _,
+                    CatalogueCommand.GraphAwake _,
+                    CatalogueCommand.GraphAsleep _,
+                    CatalogueCommand.WakeLater _,
+                    CatalogueCommand.GraphGone _,
+                    CatalogueCommand.GraphStays _,
+                    CatalogueCommand.ListGraphs _,
+                    CatalogueCommand.ToArbiter _,
+                    CatalogueCommand.AdmitGraph _,
+                    CatalogueCommand.ReportUsage _,
+                    CatalogueCommand.ClaimSlots _,
+                    CatalogueCommand.QueueGraph _,
+                    CatalogueCommand.ReleaseSlots _,
+                    CatalogueCommand.Local _ -> {
+                if (!catalogue().handle(command)) {
+                    return Effect().unhandled();
+                }
+            }
         }
         return takeWrite();
     }

@@ -80,13 +80,27 @@ final class AdminChannel implements OperatorChannel {
     }
 
     private static <R> R expect(Class<R> kind, AdminReply reply) {
-        if (reply instanceof AdminReply.Failed failed) {
-            throw new AkkordException("the coordinator could not answer: " + failed.message() + "; check its log");
-        }
-        if (reply instanceof AdminReply.Refused refused) {
-            throw ResultFetcher.exception(new ClientReply.Refused(refused.message()));
-        }
-        return kind.cast(reply);
+        return switch (reply) {
+            case AdminReply.Failed(var message) ->
+                throw new AkkordException("the coordinator could not answer: " + message + "; check its log");
+            case AdminReply.Refused(var message) -> throw ResultFetcher.exception(new ClientReply.Refused(message));
+            case AdminReply.Load _,
+                    AdminReply.Activity _,
+                    AdminReply.Converted _,
+                    AdminReply.Nodes _,
+                    AdminReply.Workload _,
+                    AdminReply.Histories _,
+                    AdminReply.Found _,
+                    AdminReply.Identified _,
+                    AdminReply.End _,
+                    AdminReply.Events _,
+                    AdminReply.ResultsAt _,
+                    AdminReply.Measurements _,
+                    AdminReply.Names _,
+                    AdminReply.StateFileNames _,
+                    AdminReply.StateBytes _,
+                    AdminReply.Pools _ -> kind.cast(reply);
+        };
     }
 
     private Optional<AdminReply> tryOnce(

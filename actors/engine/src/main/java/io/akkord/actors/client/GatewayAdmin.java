@@ -163,14 +163,27 @@ final class GatewayAdmin implements ClusterAdmin {
 
     private CompletionStage<Optional<GraphSummary>> summary(GraphId graph) {
         return gateway.ask(graph.value(), GraphCommand.DescribeGraph::new).thenApply(reply -> {
-            if (reply instanceof ClientReply.Described described) {
-                return Optional.of(described.summary())
-                        .filter(summary -> summary.status().epoch() > 0);
-            }
-            if (reply instanceof ClientReply.Damaged damaged) {
-                return Optional.of(GraphSummary.of(damaged.asStatus(graph)));
-            }
-            throw ResultFetcher.exception(reply);
+            return switch (reply) {
+                case ClientReply.Described described ->
+                    Optional.of(described.summary())
+                            .filter(summary -> summary.status().epoch() > 0);
+                case ClientReply.Damaged damaged -> Optional.of(GraphSummary.of(damaged.asStatus(graph)));
+                case ClientReply.Program _,
+                        ClientReply.Listed _,
+                        ClientReply.Outputs _,
+                        ClientReply.Explained _,
+                        ClientReply.TaskStates _,
+                        ClientReply.Pending _,
+                        ClientReply.TaskKeys _,
+                        ClientReply.PartTaken _,
+                        ClientReply.Accepted _,
+                        ClientReply.Refused _,
+                        ClientReply.Status _,
+                        ClientReply.Deleted _,
+                        ClientReply.OfResult _,
+                        ClientReply.OfCluster _,
+                        ClientReply.OfOutbox _ -> throw ResultFetcher.exception(reply);
+            };
         });
     }
 
@@ -178,15 +191,26 @@ final class GatewayAdmin implements ClusterAdmin {
     static CompletionStage<Optional<List<String>>> askToLeave(ActorGatewayClient gateway, String node) {
         return gateway.askGateway(client -> new GatewayCommand.AskToLeave(node, client), Duration.ofSeconds(5))
                 .thenApply(reply -> {
-                    if (reply instanceof ClientReply.NodeUnknown unknown) {
-                        return Optional.of(unknown.nodes());
-                    }
-                    if (reply instanceof ClientReply.NodeLeaves) {
-                        return Optional.empty();
-                    }
-                    throw reply instanceof ClientReply.Refused refused
-                            ? new AkkordException(refused.message())
-                            : ResultFetcher.exception(reply);
+                    return switch (reply) {
+                        case ClientReply.NodeUnknown(var nodes) -> Optional.of(nodes);
+                        case ClientReply.NodeLeaves _ -> Optional.empty();
+                        case ClientReply.CodeWanted _,
+                                ClientReply.Graphs _,
+                                ClientReply.GraphIds _,
+                                ClientReply.Coordinated _,
+                                ClientReply.PartTaken _,
+                                ClientReply.Accepted _,
+                                ClientReply.Refused _,
+                                ClientReply.Status _,
+                                ClientReply.Deleted _,
+                                ClientReply.Damaged _,
+                                ClientReply.OfResult _,
+                                ClientReply.Report _,
+                                ClientReply.OfOutbox _ ->
+                            throw reply instanceof ClientReply.Refused refused
+                                    ? new AkkordException(refused.message())
+                                    : ResultFetcher.exception(reply);
+                    };
                 });
     }
 

@@ -61,12 +61,22 @@ final class GatewayChannel implements ArbiterChannel {
 
     private static Behavior<ClientReply> receiver(CoordinationClient client) {
         return Behaviors.receiveMessage(reply -> {
-            if (reply instanceof ClientReply.Coordinated coordinated) {
-                client.received(coordinated.reply());
-            } else if (reply instanceof ClientReply.Damaged damaged) {
-                client.refused(damaged.message());
-            } else if (reply instanceof ClientReply.Refused refused) {
-                client.rejected(refused.message());
+            switch (reply) {
+                case ClientReply.Coordinated coordinated -> client.received(coordinated.reply());
+                case ClientReply.Damaged(var message) -> client.refused(message);
+                case ClientReply.Refused(var message, var _) -> client.rejected(message);
+                case ClientReply.CodeWanted _,
+                        ClientReply.NodeLeaves _,
+                        ClientReply.NodeUnknown _,
+                        ClientReply.Graphs _,
+                        ClientReply.GraphIds _,
+                        ClientReply.PartTaken _,
+                        ClientReply.Accepted _,
+                        ClientReply.Status _,
+                        ClientReply.Deleted _,
+                        ClientReply.OfResult _,
+                        ClientReply.Report _,
+                        ClientReply.OfOutbox _ -> {}
             }
             return Behaviors.same();
         });

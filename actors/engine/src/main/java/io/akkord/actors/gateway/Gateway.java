@@ -78,19 +78,26 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
 
     @Override
     public Receive<GatewayCommand> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(GatewayCommand.ToGraph.class, this::onToGraph)
-                .onMessage(GatewayCommand.DeleteGraph.class, this::onDelete)
-                .onMessage(GatewayCommand.PruneHistory.class, this::onPrune)
-                .onMessage(GatewayCommand.ListAll.class, this::onList)
-                .onMessage(GatewayCommand.ListIds.class, this::onListIds)
-                .onMessage(GatewayCommand.Coordinate.class, this::onCoordinate)
-                .onMessage(GatewayCommand.ConnectBack.class, this::onConnectBack)
-                .onMessage(GatewayCommand.AskToLeave.class, this::onAskToLeave)
-                .onMessage(GatewayCommand.OfferCode.class, this::onCode)
-                .onMessage(GatewayCommand.StoreCode.class, this::onCode)
-                .onAnyMessage(this::onOutbox)
-                .build();
+        return newReceiveBuilder().onAnyMessage(this::onMessage).build();
+    }
+
+    private Behavior<GatewayCommand> onMessage(GatewayCommand message) {
+        return switch (message) {
+            case GatewayCommand.ToGraph graph -> onToGraph(graph);
+            case GatewayCommand.DeleteGraph graph -> onDelete(graph);
+            case GatewayCommand.PruneHistory history -> onPrune(history);
+            case GatewayCommand.ListAll request -> onList(request);
+            case GatewayCommand.ListIds request -> onListIds(request);
+            case GatewayCommand.Coordinate coordinate -> onCoordinate(coordinate);
+            case GatewayCommand.ConnectBack request -> onConnectBack(request);
+            case GatewayCommand.AskToLeave leave -> onAskToLeave(leave);
+            case GatewayCommand.OfferCode code -> onCode(code);
+            case GatewayCommand.StoreCode code -> onCode(code);
+            case GatewayCommand.UseOutbox use -> atCoordinator(use, () -> outbox().use(use));
+            case GatewayCommand.FindStart find -> atCoordinator(find, () -> outbox().find(find));
+            case GatewayCommand.ReadOutbox read -> atCoordinator(read, () -> outbox().read(read));
+            case GatewayCommand.Signed _, GatewayCommand.Local _ -> Behaviors.unhandled();
+        };
     }
 
     /** Whoever reaches the node may send any name: one that no graph can have is refused, and ends nothing here. */
@@ -117,18 +124,6 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
         Runnable deletion = () ->
                 requests.delete(delete, (graph, then) -> freeName(index.orElseThrow(), graph, delete.replyTo(), then));
         return atCoordinator(delete, () -> outbox().unlessPending(delete.graph(), deletion));
-    }
-
-    /** One handler takes all three commands, so that a session without transactions never loads their classes. */
-    private Behavior<GatewayCommand> onOutbox(GatewayCommand command) {
-        if (command instanceof GatewayCommand.UseOutbox use) {
-            return atCoordinator(use, () -> outbox().use(use));
-        } else if (command instanceof GatewayCommand.FindStart find) {
-            return atCoordinator(find, () -> outbox().find(find));
-        } else if (command instanceof GatewayCommand.ReadOutbox read) {
-            return atCoordinator(read, () -> outbox().read(read));
-        }
-        return Behaviors.unhandled();
     }
 
     private NodeOutbox outbox() {

@@ -83,22 +83,47 @@ public final class RequestBarrier extends BehaviorInterceptor<GatewayCommand, Ga
 
     /** The frequent reads, the renewal of leases and the permits of limits carry no value. */
     private boolean mayOvertake(GatewayCommand request) {
-        if (request instanceof GatewayCommand.Coordinate coordinate) {
-            return coordinate.request().entries().stream()
-                    .flatMap(entry -> entry.ask().stream())
-                    .allMatch(ask -> ask.kind() == Ask.Kind.PERMIT);
-        }
-        return request instanceof GatewayCommand.ToGraph to
-                ? isRead(to.command()) && !delayedByGraph.containsKey(to.graph())
-                : request instanceof GatewayCommand.ListAll
-                        || request instanceof GatewayCommand.ListIds
-                        || request instanceof GatewayCommand.FindStart;
+        return switch (request) {
+            case GatewayCommand.ToGraph(var graph, var command) ->
+                isRead(command) && !delayedByGraph.containsKey(graph);
+            case GatewayCommand.Coordinate coordinate ->
+                coordinate.request().entries().stream()
+                        .flatMap(entry -> entry.ask().stream())
+                        .allMatch(ask -> ask.kind() == Ask.Kind.PERMIT);
+            case GatewayCommand.ListAll _, GatewayCommand.ListIds _, GatewayCommand.FindStart _ -> true;
+            case GatewayCommand.DeleteGraph _,
+                    GatewayCommand.PruneHistory _,
+                    GatewayCommand.AskToLeave _,
+                    GatewayCommand.ConnectBack _,
+                    GatewayCommand.OfferCode _,
+                    GatewayCommand.StoreCode _,
+                    GatewayCommand.Signed _,
+                    GatewayCommand.UseOutbox _,
+                    GatewayCommand.ReadOutbox _,
+                    GatewayCommand.Local _ -> false;
+        };
     }
 
     private static boolean isRead(GraphCommand command) {
-        return command instanceof GraphCommand.GetResult
-                || command instanceof GraphCommand.GetStatus
-                || command instanceof GraphCommand.WatchGraph;
+        return switch (command) {
+            case GraphCommand.Subscription _, GraphCommand.GetStatus _ -> true;
+            case GraphCommand.PreviewReset _,
+                    GraphCommand.GetExposed _,
+                    GraphCommand.GetOutputs _,
+                    GraphCommand.ExplainTask _,
+                    GraphCommand.GetTasks _,
+                    GraphCommand.SignalWithStart _,
+                    GraphCommand.WorkerFrame _,
+                    GraphCommand.WakeGraph _,
+                    GraphCommand.PruneGraph _,
+                    GraphCommand.Submission _,
+                    GraphCommand.Report _,
+                    GraphCommand.Intervention _,
+                    GraphCommand.OfTask _,
+                    GraphCommand.OfWait _,
+                    GraphCommand.OfSchedule _,
+                    GraphCommand.Local _ -> false;
+        };
     }
 
     private void delay(GatewayCommand request, ActorRef<GatewayCommand> self) {
@@ -134,10 +159,22 @@ public final class RequestBarrier extends BehaviorInterceptor<GatewayCommand, Ga
         ClientReply reply = new ClientReply.Damaged(
                 "this request may depend on a result that could not be committed, because"
                         + " the history of its graph is damaged or was continued by another program; see the log, and try again");
-        if (request instanceof GatewayCommand.ToGraph to) {
-            RefusingReplies.answer(to.graph(), to.command(), reply);
-        } else if (request instanceof GatewayCommand.Coordinate coordinate) {
-            coordinate.replyTo().tell(reply);
+        switch (request) {
+            case GatewayCommand.ToGraph(var graph, var command) -> RefusingReplies.answer(graph, command, reply);
+            case GatewayCommand.Coordinate(var _, var replyTo) -> replyTo.tell(reply);
+            case GatewayCommand.DeleteGraph _,
+                    GatewayCommand.PruneHistory _,
+                    GatewayCommand.ListAll _,
+                    GatewayCommand.AskToLeave _,
+                    GatewayCommand.ConnectBack _,
+                    GatewayCommand.ListIds _,
+                    GatewayCommand.OfferCode _,
+                    GatewayCommand.StoreCode _,
+                    GatewayCommand.Signed _,
+                    GatewayCommand.UseOutbox _,
+                    GatewayCommand.FindStart _,
+                    GatewayCommand.ReadOutbox _,
+                    GatewayCommand.Local _ -> {}
         }
     }
 }

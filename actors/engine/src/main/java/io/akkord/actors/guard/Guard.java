@@ -60,14 +60,24 @@ public final class Guard {
     }
 
     private Behavior<GatewayCommand> onCommand(GatewayCommand command) {
-        if (command instanceof Inquired inquired) {
-            onInquired(inquired);
-        } else if (command instanceof GatewayCommand.ConnectBack) {
-            inquiry.gateway().tell(command);
-        } else if (command instanceof GatewayCommand.Signed signed) {
-            route(command, new Asked(signed.command(), requestOf(signed.command()), Optional.of(signed.pass())));
-        } else {
-            route(command, new Asked(command, requestOf(command), Optional.empty()));
+        switch (command) {
+            case Inquired inquired -> onInquired(inquired);
+            case GatewayCommand.ConnectBack _ -> inquiry.gateway().tell(command);
+            case GatewayCommand.Signed signed ->
+                route(command, new Asked(signed.command(), requestOf(signed.command()), Optional.of(signed.pass())));
+            case GatewayCommand.ToGraph _,
+                    GatewayCommand.DeleteGraph _,
+                    GatewayCommand.PruneHistory _,
+                    GatewayCommand.ListAll _,
+                    GatewayCommand.AskToLeave _,
+                    GatewayCommand.ListIds _,
+                    GatewayCommand.OfferCode _,
+                    GatewayCommand.StoreCode _,
+                    GatewayCommand.Coordinate _,
+                    GatewayCommand.UseOutbox _,
+                    GatewayCommand.FindStart _,
+                    GatewayCommand.ReadOutbox _,
+                    GatewayCommand.Local _ -> route(command, new Asked(command, requestOf(command), Optional.empty()));
         }
         return Behaviors.same();
     }

@@ -8,7 +8,6 @@ import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GatewayCommand;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.Recipient;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,102 +18,86 @@ import java.util.Optional;
  */
 record Request(Action action, String target, Optional<ActorRef<?>> asker) {
 
-    /** What is not here is said by nodes only. */
-    private static final Map<Class<? extends GraphCommand>, Action> OF_GRAPHS = Map.ofEntries(
-            Map.entry(GraphCommand.GetStatus.class, Action.VIEW),
-            Map.entry(GraphCommand.DescribeGraph.class, Action.VIEW),
-            Map.entry(GraphCommand.GetProgram.class, Action.VIEW),
-            Map.entry(GraphCommand.GetOutputs.class, Action.VIEW),
-            Map.entry(GraphCommand.GetListing.class, Action.VIEW),
-            Map.entry(GraphCommand.WatchGraph.class, Action.VIEW),
-            Map.entry(GraphCommand.GetResult.class, Action.VIEW),
-            Map.entry(GraphCommand.ExplainTask.class, Action.VIEW),
-            Map.entry(GraphCommand.GetTask.class, Action.VIEW),
-            Map.entry(GraphCommand.GetExposed.class, Action.VIEW),
-            Map.entry(GraphCommand.GetTasks.class, Action.VIEW),
-            Map.entry(GraphCommand.SubmitPart.class, Action.SUBMIT),
-            Map.entry(GraphCommand.SubmitGraph.class, Action.SUBMIT),
-            Map.entry(GraphCommand.SignalWithStart.class, Action.SUBMIT),
-            Map.entry(GraphCommand.ExtendGraph.class, Action.EXTEND),
-            Map.entry(GraphCommand.SealGraph.class, Action.EXTEND),
-            Map.entry(GraphCommand.SetSchedule.class, Action.SCHEDULE),
-            Map.entry(GraphCommand.TriggerRun.class, Action.TRIGGER),
-            Map.entry(GraphCommand.BackfillRuns.class, Action.BACKFILL),
-            Map.entry(GraphCommand.SignalPart.class, Action.SIGNAL),
-            Map.entry(GraphCommand.SendSignal.class, Action.SIGNAL),
-            Map.entry(GraphCommand.CancelGraph.class, Action.CANCEL),
-            Map.entry(GraphCommand.RequestCancel.class, Action.CANCEL),
-            Map.entry(GraphCommand.PauseGraph.class, Action.PAUSE),
-            Map.entry(GraphCommand.UnpauseGraph.class, Action.RESUME),
-            Map.entry(GraphCommand.ReassignGraph.class, Action.REASSIGN),
-            Map.entry(GraphCommand.RetryNow.class, Action.RETRY_TASK),
-            Map.entry(GraphCommand.GetPending.class, Action.VIEW),
-            Map.entry(GraphCommand.NameTasks.class, Action.VIEW),
-            Map.entry(GraphCommand.RetryGraph.class, Action.RETRY_TASK),
-            Map.entry(GraphCommand.PreviewReset.class, Action.VIEW),
-            Map.entry(GraphCommand.ResetWorkflow.class, Action.RESET),
-            Map.entry(GraphCommand.ReplaceCode.class, Action.ACCEPT_CODE),
-            Map.entry(GraphCommand.CancelTask.class, Action.CANCEL_TASK),
-            Map.entry(GraphCommand.RetryTask.class, Action.RETRY_TASK),
-            Map.entry(GraphCommand.ResolveDivergence.class, Action.RESOLVE_DIVERGENCE),
-            Map.entry(GraphCommand.DeclareLost.class, Action.DECLARE_LOST),
-            Map.entry(GraphCommand.AcceptCode.class, Action.ACCEPT_CODE));
-
     private Request(Action action, String target, ActorRef<?> asker) {
         this(action, target, Optional.of(asker));
     }
 
     static Request of(GatewayCommand command) {
-        if (command instanceof GatewayCommand.ToGraph to) {
-            return of(to.graph(), to.command());
-        } else if (command instanceof GatewayCommand.DeleteGraph delete) {
-            return new Request(Action.DELETE, delete.graph(), delete.replyTo());
-        } else if (command instanceof GatewayCommand.ListAll list) {
-            return new Request(Action.VIEW, "", list.replyTo());
-        } else if (command instanceof GatewayCommand.ListIds list) {
-            return new Request(Action.VIEW, "", list.replyTo());
-        } else if (command instanceof GatewayCommand.UseOutbox use) {
-            return new Request(use.signal() ? Action.SIGNAL : Action.SUBMIT, use.graph(), use.replyTo());
-        } else if (command instanceof GatewayCommand.FindStart find) {
-            return new Request(Action.VIEW, "", find.replyTo());
-        } else if (command instanceof GatewayCommand.ReadOutbox read) {
-            return new Request(Action.READ_JOURNAL, "the outbox", read.replyTo());
-        } else if (command instanceof GatewayCommand.AskToLeave ask) {
-            return new Request(Action.DRAIN, ask.node(), ask.replyTo());
-        } else if (command instanceof GatewayCommand.OfferCode offer) {
-            return new Request(Action.SEND_CODE, "", offer.replyTo());
-        } else if (command instanceof GatewayCommand.StoreCode store) {
-            return new Request(Action.SEND_CODE, store.part().hash(), store.replyTo());
-        } else if (command instanceof GatewayCommand.Coordinate coordinate) {
-            return new Request(Action.COORDINATE, "", coordinate.replyTo());
-        }
-        return new Request(Action.ACT_AS_NODE, "", Optional.empty());
+        return switch (command) {
+            case GatewayCommand.ToGraph to -> of(to.graph(), to.command());
+            case GatewayCommand.DeleteGraph delete -> new Request(Action.DELETE, delete.graph(), delete.replyTo());
+            case GatewayCommand.ListAll list -> new Request(Action.VIEW, "", list.replyTo());
+            case GatewayCommand.ListIds list -> new Request(Action.VIEW, "", list.replyTo());
+            case GatewayCommand.UseOutbox use ->
+                new Request(use.signal() ? Action.SIGNAL : Action.SUBMIT, use.graph(), use.replyTo());
+            case GatewayCommand.FindStart find -> new Request(Action.VIEW, "", find.replyTo());
+            case GatewayCommand.ReadOutbox read -> new Request(Action.READ_JOURNAL, "the outbox", read.replyTo());
+            case GatewayCommand.AskToLeave ask -> new Request(Action.DRAIN, ask.node(), ask.replyTo());
+            case GatewayCommand.OfferCode offer -> new Request(Action.SEND_CODE, "", offer.replyTo());
+            case GatewayCommand.StoreCode store ->
+                new Request(Action.SEND_CODE, store.part().hash(), store.replyTo());
+            case GatewayCommand.Coordinate coordinate -> new Request(Action.COORDINATE, "", coordinate.replyTo());
+            case GatewayCommand.PruneHistory _,
+                    GatewayCommand.ConnectBack _,
+                    GatewayCommand.Signed _,
+                    GatewayCommand.Local _ -> new Request(Action.ACT_AS_NODE, "", Optional.empty());
+        };
     }
 
     private static Request of(String graph, GraphCommand command) {
-        Action action = command instanceof GraphCommand.SubmitPart part && part.sequence() > 0
-                ? Action.EXTEND
-                : OF_GRAPHS.getOrDefault(command.getClass(), Action.ACT_AS_NODE);
+        Action action = switch (command) {
+            case GraphCommand.SubmitPart part -> part.sequence() > 0 ? Action.EXTEND : Action.SUBMIT;
+            case GraphCommand.Question _, GraphCommand.Report _, GraphCommand.Subscription _, GraphCommand.GetTask _ ->
+                Action.VIEW;
+            case GraphCommand.SubmitGraph _, GraphCommand.SignalWithStart _ -> Action.SUBMIT;
+            case GraphCommand.ExtendGraph _, GraphCommand.SealGraph _ -> Action.EXTEND;
+            case GraphCommand.SetSchedule _ -> Action.SCHEDULE;
+            case GraphCommand.TriggerRun _ -> Action.TRIGGER;
+            case GraphCommand.BackfillRuns _ -> Action.BACKFILL;
+            case GraphCommand.SignalPart _, GraphCommand.SendSignal _ -> Action.SIGNAL;
+            case GraphCommand.CancelGraph _, GraphCommand.RequestCancel _ -> Action.CANCEL;
+            case GraphCommand.PauseGraph _ -> Action.PAUSE;
+            case GraphCommand.UnpauseGraph _ -> Action.RESUME;
+            case GraphCommand.ReassignGraph _ -> Action.REASSIGN;
+            case GraphCommand.RetryNow _, GraphCommand.RetryGraph _, GraphCommand.RetryTask _ -> Action.RETRY_TASK;
+            case GraphCommand.ResetWorkflow _ -> Action.RESET;
+            case GraphCommand.ReplaceCode _, GraphCommand.AcceptCode _ -> Action.ACCEPT_CODE;
+            case GraphCommand.CancelTask _ -> Action.CANCEL_TASK;
+            case GraphCommand.ResolveDivergence _ -> Action.RESOLVE_DIVERGENCE;
+            case GraphCommand.DeclareLost _ -> Action.DECLARE_LOST;
+            case GraphCommand.GetStored _,
+                    GraphCommand.WorkerFrame _,
+                    GraphCommand.WakeGraph _,
+                    GraphCommand.PruneGraph _,
+                    GraphCommand.Local _ -> Action.ACT_AS_NODE;
+        };
         return command instanceof GraphCommand.OfClient asked
                 ? new Request(action, graph, asked.replyTo())
                 : new Request(action, graph, Optional.empty());
     }
 
     static Request of(AdminCommand command) {
-        if (command instanceof AdminCommand.ConvertSignal) {
-            return new Request(Action.CONVERT_SIGNAL, "", command.replyTo());
-        }
-
-        if (command instanceof AdminCommand.ReadStateFile read) {
-            return new Request(
-                    Action.READ_JOURNAL, "the state of " + read.file().split("\\.", 2)[0], read.replyTo());
-        }
-        if (command instanceof AdminCommand.ReadCode) {
-            return new Request(Action.READ_JOURNAL, "sent code", command.replyTo());
-        }
-        return command instanceof AdminCommand.ReadEvents read
-                ? new Request(Action.READ_JOURNAL, read.history(), read.replyTo())
-                : new Request(Action.VIEW, "", command.replyTo());
+        return switch (command) {
+            case AdminCommand.ConvertSignal _ -> new Request(Action.CONVERT_SIGNAL, "", command.replyTo());
+            case AdminCommand.ReadStateFile read ->
+                new Request(Action.READ_JOURNAL, "the state of " + read.file().split("\\.", 2)[0], read.replyTo());
+            case AdminCommand.ReadCode _ -> new Request(Action.READ_JOURNAL, "sent code", command.replyTo());
+            case AdminCommand.ReadEvents read -> new Request(Action.READ_JOURNAL, read.history(), read.replyTo());
+            case AdminCommand.GetLoad _,
+                    AdminCommand.GetPools _,
+                    AdminCommand.GetWorkload _,
+                    AdminCommand.GetActivity _,
+                    AdminCommand.GetNodes _,
+                    AdminCommand.ListHistories _,
+                    AdminCommand.ListNames _,
+                    AdminCommand.SearchGraphs _,
+                    AdminCommand.Identify _,
+                    AdminCommand.GetEnd _,
+                    AdminCommand.ListStateFiles _,
+                    AdminCommand.LocateResults _,
+                    AdminCommand.ReadMeasurements _,
+                    AdminCommand.Signed _ -> new Request(Action.VIEW, "", command.replyTo());
+        };
     }
 
     /** Answers the client of a gateway. */

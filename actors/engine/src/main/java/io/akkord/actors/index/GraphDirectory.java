@@ -184,24 +184,44 @@ public final class GraphDirectory {
     }
 
     private void take(GraphId graph, Optional<ClientReply> answer) {
-        ClientReply reply = answer.orElse(null);
-        if (reply instanceof ClientReply.Damaged damaged) {
-            put(ListedGraph.of(GraphSummary.of(damaged.asStatus(graph))));
-            awake.add(graph);
-        } else if (reply instanceof ClientReply.Deleted) {
-            remove(graph);
-        } else if (!(reply instanceof ClientReply.Listed listed)) {
-            // The others come first next time.
-            outdated.remove(graph);
-            outdated.add(graph);
-        } else if (listed.graph().summary().status().epoch() == 0) {
-            remove(graph);
-        } else {
-            put(listed.graph());
-            if (!listed.graph().summary().status().state().isFinal()) {
+        if (answer.isEmpty()) {
+            askLast(graph);
+            return;
+        }
+        switch (answer.get()) {
+            case ClientReply.Listed(var listed) when listed.summary().status().epoch() == 0 -> remove(graph);
+            case ClientReply.Listed(var listed) -> {
+                put(listed);
+                if (!listed.summary().status().state().isFinal()) {
+                    awake.add(graph);
+                }
+            }
+            case ClientReply.Damaged damaged -> {
+                put(ListedGraph.of(GraphSummary.of(damaged.asStatus(graph))));
                 awake.add(graph);
             }
+            case ClientReply.Deleted _ -> remove(graph);
+            case ClientReply.Described _,
+                    ClientReply.Program _,
+                    ClientReply.Outputs _,
+                    ClientReply.Explained _,
+                    ClientReply.TaskStates _,
+                    ClientReply.Pending _,
+                    ClientReply.TaskKeys _,
+                    ClientReply.PartTaken _,
+                    ClientReply.Accepted _,
+                    ClientReply.Refused _,
+                    ClientReply.Status _,
+                    ClientReply.OfResult _,
+                    ClientReply.OfCluster _,
+                    ClientReply.OfOutbox _ -> askLast(graph);
         }
+    }
+
+    /** The others come first next time. */
+    private void askLast(GraphId graph) {
+        outdated.remove(graph);
+        outdated.add(graph);
     }
 
     /** The graph keeps its place in the list. */

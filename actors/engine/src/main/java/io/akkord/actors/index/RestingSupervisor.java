@@ -175,15 +175,33 @@ public final class RestingSupervisor {
             return;
         }
         GraphSummary summary = graph.summary(Addresses.of(system), node.pause().get());
-        if (question instanceof GraphCommand.DescribeGraph describe) {
-            new LiveJournal(system, node.settings().storage().backend())
-                    .readBeginning(
-                            id,
-                            millis -> describe.replyTo().tell(new ClientReply.Described(summary.submittedAt(millis))));
-        } else if (question instanceof GraphCommand.GetListing get) {
-            get.replyTo().tell(new ClientReply.Listed(ListedGraph.of(summary, graph.details())));
-        } else if (question instanceof GraphCommand.GetStatus get) {
-            get.replyTo().tell(new ClientReply.Status(summary.status()));
+        switch (question) {
+            case GraphCommand.DescribeGraph(var replyTo) ->
+                new LiveJournal(system, node.settings().storage().backend())
+                        .readBeginning(
+                                id, millis -> replyTo.tell(new ClientReply.Described(summary.submittedAt(millis))));
+            case GraphCommand.GetListing(var replyTo) ->
+                replyTo.tell(new ClientReply.Listed(ListedGraph.of(summary, graph.details())));
+            case GraphCommand.GetStatus(var replyTo) -> replyTo.tell(new ClientReply.Status(summary.status()));
+            case GraphCommand.PreviewReset _,
+                    GraphCommand.GetExposed _,
+                    GraphCommand.GetOutputs _,
+                    GraphCommand.ExplainTask _,
+                    GraphCommand.GetTasks _,
+                    GraphCommand.GetPending _,
+                    GraphCommand.NameTasks _,
+                    GraphCommand.GetProgram _,
+                    GraphCommand.SignalWithStart _,
+                    GraphCommand.WorkerFrame _,
+                    GraphCommand.WakeGraph _,
+                    GraphCommand.PruneGraph _,
+                    GraphCommand.Submission _,
+                    GraphCommand.Subscription _,
+                    GraphCommand.Intervention _,
+                    GraphCommand.OfTask _,
+                    GraphCommand.OfWait _,
+                    GraphCommand.OfSchedule _,
+                    GraphCommand.Local _ -> {}
         }
     }
 

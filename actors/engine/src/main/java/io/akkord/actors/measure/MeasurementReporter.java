@@ -50,12 +50,14 @@ public final class MeasurementReporter extends AbstractBehavior<MeasurementComma
      */
     public record Node(Sampler sampler, LatestWorkers workers, MeasurementFiles files, long limit) {}
 
-    private record Tick() implements MeasurementCommand.Local {}
+    /** What this actor tells itself, or hears from its own node. */
+    private sealed interface Own extends MeasurementCommand.Local {}
 
-    private record Seen(ClusterEvent.ClusterDomainEvent event) implements MeasurementCommand.Local {}
+    private record Tick() implements Own {}
 
-    private record Found(UniqueAddress coordinator, boolean listens, String lines)
-            implements MeasurementCommand.Local {}
+    private record Seen(ClusterEvent.ClusterDomainEvent event) implements Own {}
+
+    private record Found(UniqueAddress coordinator, boolean listens, String lines) implements Own {}
 
     private final ActorSystem<?> system;
     private final Node node;
@@ -95,12 +97,23 @@ public final class MeasurementReporter extends AbstractBehavior<MeasurementComma
 
     @Override
     public Receive<MeasurementCommand> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(Tick.class, look -> onTick())
-                .onMessage(MeasurementCommand.Keep.class, this::onKeep)
-                .onMessage(Seen.class, this::onSeen)
-                .onMessage(Found.class, this::onFound)
-                .build();
+        return newReceiveBuilder().onAnyMessage(this::onMessage).build();
+    }
+
+    private Behavior<MeasurementCommand> onMessage(MeasurementCommand message) {
+        return switch (message) {
+            case Own own -> onOwn(own);
+            case MeasurementCommand.Keep keep -> onKeep(keep);
+            case MeasurementCommand.Local _ -> Behaviors.unhandled();
+        };
+    }
+
+    private Behavior<MeasurementCommand> onOwn(Own message) {
+        return switch (message) {
+            case Tick _ -> onTick();
+            case Seen seen -> onSeen(seen);
+            case Found found -> onFound(found);
+        };
     }
 
     private Behavior<MeasurementCommand> onSeen(Seen seen) {

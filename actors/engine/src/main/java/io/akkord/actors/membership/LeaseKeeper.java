@@ -33,23 +33,26 @@ import java.util.stream.Collectors;
 
 /** The actor of a worker's {@link LeaseClient}. It runs on the control dispatcher, so that heartbeats continue on a busy node. */
 public final class LeaseKeeper extends AbstractBehavior<LeaseReply> {
+    /** What this actor tells itself, or hears from its own node. */
+    public sealed interface Own extends LeaseReply.Local {}
+
     /** Ends the heartbeats, because the node is about to end this actor system. */
-    public record Stop() implements LeaseReply.Local {}
+    public record Stop() implements Own {}
 
     /** Tells every coordinator that the node is about to leave. */
-    public record Announce() implements LeaseReply.Local {}
+    public record Announce() implements Own {}
 
     /** Asks for a heartbeat under this registration at once. */
-    public record Ask(long registration) implements LeaseReply.Local {}
+    public record Ask(long registration) implements Own {}
 
     /** The worker has measured another load. */
-    public record LoadChanged() implements LeaseReply.Local {}
+    public record LoadChanged() implements Own {}
 
-    private record Due(Runnable action) implements LeaseReply.Local {}
+    private record Due(Runnable action) implements Own {}
 
-    private record WorkerEnded() implements LeaseReply.Local {}
+    private record WorkerEnded() implements Own {}
 
-    private record MembersChanged(ClusterEvent.MemberEvent event) implements LeaseReply.Local {}
+    private record MembersChanged(ClusterEvent.MemberEvent event) implements Own {}
 
     private final LeaseClient client;
 
@@ -97,21 +100,25 @@ public final class LeaseKeeper extends AbstractBehavior<LeaseReply> {
     @Override
     public Receive<LeaseReply> createReceive() {
         return newReceiveBuilder()
-                .onMessage(Due.class, due -> run(due.action()))
-                .onMessage(Ask.class, ask -> run(() -> client.confirm(ask.registration())))
-                .onMessage(LoadChanged.class, changed -> run(client::loadChanged))
-                .onMessage(Announce.class, announce -> run(client::announceLeave))
-                .onMessage(Stop.class, stop -> Behaviors.stopped())
-                .onMessage(
-                        MembersChanged.class,
-                        changed -> run(() -> update(changed.event().member())))
-                .onMessage(WorkerEnded.class, ended -> {
-                    client.orphan();
-                    return Behaviors.stopped();
-                })
+                .onMessage(Own.class, this::onOwn)
                 .onAnyMessage(reply -> client.receive(reply) ? this : Behaviors.unhandled())
                 .onSignal(PostStop.class, stop -> run(client::stop))
                 .build();
+    }
+
+    private Behavior<LeaseReply> onOwn(Own message) {
+        return switch (message) {
+            case Due(var action) -> run(action);
+            case Ask(var registration) -> run(() -> client.confirm(registration));
+            case LoadChanged _ -> run(client::loadChanged);
+            case Announce _ -> run(client::announceLeave);
+            case Stop _ -> Behaviors.stopped();
+            case MembersChanged(var event) -> run(() -> update(event.member()));
+            case WorkerEnded _ -> {
+                client.orphan();
+                yield Behaviors.stopped();
+            }
+        };
     }
 
     private Behavior<LeaseReply> run(Runnable action) {

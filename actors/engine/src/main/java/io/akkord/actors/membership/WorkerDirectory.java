@@ -39,20 +39,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
 
+    /** What this actor tells itself, or hears from its own node. */
+    public sealed interface Own extends DirectoryCommand.Local {}
+
     /** From a supervisor on this node: tell me the workers now and whenever they change. */
-    public record Subscribe(ActorRef<Roster> subscriber) implements DirectoryCommand.Local {}
+    public record Subscribe(ActorRef<Roster> subscriber) implements Own {}
 
     /** From a supervisor on this node that stops. */
-    public record Unsubscribe(ActorRef<Roster> subscriber) implements DirectoryCommand.Local {}
+    public record Unsubscribe(ActorRef<Roster> subscriber) implements Own {}
 
     /** From this node, for an operator. */
-    public record GetLeases(ActorRef<List<NodeReport.Lease>> replyTo) implements DirectoryCommand.Local {}
+    public record GetLeases(ActorRef<List<NodeReport.Lease>> replyTo) implements Own {}
 
     /** Leases are judged as of the time when this was sent, because later heartbeats may still wait in the mailbox. */
-    private record Tick(long sentNanos, Runnable action) implements DirectoryCommand.Local {}
+    private record Tick(long sentNanos, Runnable action) implements Own {}
 
     /** A heartbeat that came on a direct connection, and is answered on one. */
-    private record DirectHeartbeat(DirectoryCommand.Heartbeat beat) implements DirectoryCommand.Local {}
+    private record DirectHeartbeat(DirectoryCommand.Heartbeat beat) implements Own {}
 
     private static final int MOST_NOTIFIED_PAIRS = 10_000;
 
@@ -120,13 +123,19 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
     @Override
     public Receive<DirectoryCommand> createReceive() {
         return newReceiveBuilder()
-                .onMessage(DirectHeartbeat.class, direct -> onHeartbeat(direct.beat()))
-                .onMessage(Subscribe.class, this::onSubscribe)
-                .onMessage(Unsubscribe.class, this::onUnsubscribe)
-                .onMessage(GetLeases.class, this::onGetLeases)
-                .onMessage(Tick.class, this::onTick)
+                .onMessage(Own.class, this::onOwn)
                 .onAnyMessage(command -> registry.receive(command) ? this : Behaviors.unhandled())
                 .build();
+    }
+
+    private Behavior<DirectoryCommand> onOwn(Own message) {
+        return switch (message) {
+            case DirectHeartbeat direct -> onHeartbeat(direct.beat());
+            case Subscribe subscribe -> onSubscribe(subscribe);
+            case Unsubscribe unsubscribe -> onUnsubscribe(unsubscribe);
+            case GetLeases leases -> onGetLeases(leases);
+            case Tick tick -> onTick(tick);
+        };
     }
 
     private Behavior<DirectoryCommand> onHeartbeat(DirectoryCommand.Heartbeat beat) {

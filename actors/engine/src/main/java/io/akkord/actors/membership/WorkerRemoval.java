@@ -39,11 +39,14 @@ public final class WorkerRemoval extends AbstractBehavior<RemovalCommand> {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(3);
 
-    private record Tick() implements RemovalCommand.Local {}
+    /** What this actor tells itself, or hears from its own node. */
+    private sealed interface Own extends RemovalCommand.Local {}
 
-    private record Answered(String node) implements RemovalCommand.Local {}
+    private record Tick() implements Own {}
 
-    private record Silent() implements RemovalCommand.Local {}
+    private record Answered(String node) implements Own {}
+
+    private record Silent() implements Own {}
 
     private final Cluster cluster;
     private final LatestWorkers workers;
@@ -74,12 +77,23 @@ public final class WorkerRemoval extends AbstractBehavior<RemovalCommand> {
 
     @Override
     public Receive<RemovalCommand> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(Tick.class, look -> onLook())
-                .onMessage(Answered.class, this::onAnswered)
-                .onMessage(RemovalCommand.Missed.class, this::onMissed)
-                .onMessage(Silent.class, silent -> this)
-                .build();
+        return newReceiveBuilder().onAnyMessage(this::onMessage).build();
+    }
+
+    private Behavior<RemovalCommand> onMessage(RemovalCommand message) {
+        return switch (message) {
+            case Own own -> onOwn(own);
+            case RemovalCommand.Missed missed -> onMissed(missed);
+            case RemovalCommand.Local _ -> Behaviors.unhandled();
+        };
+    }
+
+    private Behavior<RemovalCommand> onOwn(Own message) {
+        return switch (message) {
+            case Tick _ -> onLook();
+            case Answered answered -> onAnswered(answered);
+            case Silent _ -> this;
+        };
     }
 
     private Behavior<RemovalCommand> onAnswered(Answered answer) {

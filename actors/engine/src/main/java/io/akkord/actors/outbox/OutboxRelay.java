@@ -68,13 +68,17 @@ final class OutboxRelay extends AbstractBehavior<OutboxRelay.Message> {
 
     @Override
     public Receive<Message> createReceive() {
-        return newReceiveBuilder()
-                .onMessageEquals(Prompt.EXPECT_COMMIT, this::hurry)
-                .onMessageEquals(Prompt.POLL, this::poll)
-                .onMessageEquals(Prompt.REMIND, this::remind)
-                .onMessage(Polled.class, this::onPolled)
-                .onMessage(Ended.class, this::onEnded)
-                .build();
+        return newReceiveBuilder().onAnyMessage(this::onMessage).build();
+    }
+
+    private Behavior<Message> onMessage(Message message) {
+        return switch (message) {
+            case Prompt.EXPECT_COMMIT -> hurry();
+            case Prompt.POLL -> poll();
+            case Prompt.REMIND -> remind();
+            case Polled polled -> onPolled(polled);
+            case Ended ended -> onEnded(ended);
+        };
     }
 
     private Behavior<Message> hurry() {

@@ -89,22 +89,42 @@ public final class GraphMeter {
     }
 
     private void count(GraphEvent event) {
-        if (event instanceof GraphEvent.TasksCompleted completed) {
-            count(AttemptEnd.COMPLETED, completed.completions());
-        } else if (event instanceof GraphEvent.ResultsRecomputed recomputed) {
-            count(AttemptEnd.RECOMPUTED, recomputed.completions());
-        } else if (event instanceof GraphEvent.TaskFailed) {
-            statistics.count(AttemptEnd.FAILED, 1);
-        } else if (event instanceof GraphEvent.RetryScheduled) {
-            statistics.count(AttemptEnd.RETRIED, 1);
-        } else if (event instanceof GraphEvent.GraphPassivated passivated) {
-            statistics.noteStatus(scheduler.status(id), passivated.untilMillis());
-        } else if (event instanceof GraphEvent.WorkerLost lost) {
-            statistics.count(AttemptEnd.LOST, lost.tasks().length);
-        } else if (event instanceof GraphEvent.GraphCompleted end) {
-            stop();
-            statistics.noteStatus(scheduler.status(id), 0);
-            statistics.countEnd(end.outcome());
+        switch (event) {
+            case GraphEvent.TasksCompleted(var _, var completions) -> count(AttemptEnd.COMPLETED, completions);
+            case GraphEvent.ResultsRecomputed(var _, var completions) -> count(AttemptEnd.RECOMPUTED, completions);
+            case GraphEvent.TaskFailed _ -> statistics.count(AttemptEnd.FAILED, 1);
+            case GraphEvent.RetryScheduled _ -> statistics.count(AttemptEnd.RETRIED, 1);
+            case GraphEvent.GraphPassivated(var untilMillis, var _) ->
+                statistics.noteStatus(scheduler.status(id), untilMillis);
+            case GraphEvent.WorkerLost(var _, var tasks, var _) -> statistics.count(AttemptEnd.LOST, tasks.length);
+            case GraphEvent.GraphCompleted(var outcome, var _, var _) -> {
+                stop();
+                statistics.noteStatus(scheduler.status(id), 0);
+                statistics.countEnd(outcome);
+            }
+            case GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.ResultsMissing _,
+                    GraphEvent.ResultsAdopted _,
+                    GraphEvent.WorkerSeen _,
+                    GraphEvent.WorkerAdopted _,
+                    GraphEvent.ExecutingDied _,
+                    GraphEvent.WorkerLeaving _,
+                    GraphEvent.CancelRequested _,
+                    GraphEvent.GraphPaused _,
+                    GraphEvent.GraphUnpaused _,
+                    GraphEvent.SharingSet _,
+                    GraphEvent.GraphResumed _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

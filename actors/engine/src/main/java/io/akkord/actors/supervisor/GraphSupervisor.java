@@ -301,11 +301,15 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     }
 
     private Effect<GraphEvent, GraphState> onCommand(Supervisor live, GraphState state, GraphCommand command) {
-        if (command instanceof GraphCommand.PruneGraph prune) {
-            return onPrune(live, state, prune);
-        }
-        if (command instanceof GraphCommand.WakeGraph && !live.scheduler().isBegun()) {
-            erasure.dropState();
+        switch (command) {
+            case GraphCommand.PruneGraph prune -> {
+                return onPrune(live, state, prune);
+            }
+            case GraphCommand.WakeGraph _ when !live.scheduler().isBegun() -> erasure.dropState();
+            case GraphCommand.WorkerFrame _,
+                    GraphCommand.WakeGraph _,
+                    GraphCommand.OfClient _,
+                    GraphCommand.Local _ -> {}
         }
         IndexEntry.Step step = live.scheduler().isBegun() ? IndexEntry.Step.GO_ON : entry.beforeBeginning(command);
         if (step != IndexEntry.Step.GO_ON) {

@@ -16,12 +16,11 @@ public final class RefusingReplies {
     private RefusingReplies() {}
 
     public static void answer(String graph, GraphCommand command, ClientReply reply) {
-        if (command instanceof GraphCommand.OfClient asked) {
-            asked.replyTo().tell(reply);
-        } else if (command instanceof GraphCommand.PruneGraph prune) {
-            prune.replyTo().tell(new CatalogueCommand.GraphStays(graph));
-        } else if (command instanceof GraphCommand.WakeGraph wake) {
-            wake.replyTo().tell(new CatalogueCommand.GraphAwake(graph));
+        switch (command) {
+            case GraphCommand.OfClient asked -> asked.replyTo().tell(reply);
+            case GraphCommand.PruneGraph(var replyTo) -> replyTo.tell(new CatalogueCommand.GraphStays(graph));
+            case GraphCommand.WakeGraph(var replyTo) -> replyTo.tell(new CatalogueCommand.GraphAwake(graph));
+            case GraphCommand.WorkerFrame _, GraphCommand.Local _ -> {}
         }
     }
 

@@ -94,16 +94,38 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
     }
 
     private static boolean storesResults(GraphEvent event) {
-        if (event instanceof GraphEvent.TasksCompleted completed) {
-            for (byte place : completed.completions().places()) {
-                if (place == Completions.CHECKPOINT) {
-                    return true;
-                }
+        return switch (event) {
+            case GraphEvent.TasksCompleted completed -> hasCheckpoint(completed.completions());
+            case GraphEvent.ResultTaken _, GraphEvent.SignalReceived _, GraphEvent.TypedSignalReceived _ -> true;
+            case GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.TimersSet _,
+                    GraphEvent.SignalReturned _,
+                    GraphEvent.SignalTaken _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> false;
+        };
+    }
+
+    private static boolean hasCheckpoint(Completions completions) {
+        for (byte place : completions.places()) {
+            if (place == Completions.CHECKPOINT) {
+                return true;
             }
         }
-        return event instanceof GraphEvent.ResultTaken
-                || event instanceof GraphEvent.SignalReceived
-                || event instanceof GraphEvent.TypedSignalReceived;
+        return false;
     }
 
     private Behavior<GraphCommand> onCommand(GraphCommand command) {

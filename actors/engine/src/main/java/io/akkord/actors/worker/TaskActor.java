@@ -54,11 +54,10 @@ final class TaskActor implements TaskWatch.Body {
     /** A stop or a timer may still come for the previous run. */
     private static Behavior<Message> idle(
             WorkerHost host, ActorRef<WorkerCommand> worker, ActorRef<Message> self, ActorTimers<Message> timers) {
-        return Behaviors.receiveMessage(message -> {
-            if (message instanceof Carry carry) {
-                return new TaskActor(carry.run(), host, worker).carry(self, timers);
-            }
-            return message instanceof Retire ? Behaviors.stopped() : Behaviors.same();
+        return Behaviors.receiveMessage(message -> switch (message) {
+            case Carry carry -> new TaskActor(carry.run(), host, worker).carry(self, timers);
+            case Retire _ -> Behaviors.stopped();
+            case TaskActor.RunEnded _, Stop _, TaskActor.Due _ -> Behaviors.same();
         });
     }
 
@@ -68,15 +67,15 @@ final class TaskActor implements TaskWatch.Body {
         run.row().options().deadline().ifPresent(watch::enforce);
         return Behaviors.receive(
                 (context, message) -> {
-                    if (message instanceof RunEnded) {
-                        timers.stop();
-                        worker.tell(new WorkerMessage.BodyEnded(run));
-                        return idle(host, worker, self, timers);
-                    }
-                    if (message instanceof Due due) {
-                        due.action().run();
-                    } else if (message instanceof Stop stop && !watch.isInterrupted() && interrupt(stop.row())) {
-                        watch.interrupted();
+                    switch (message) {
+                        case RunEnded _ -> {
+                            timers.stop();
+                            worker.tell(new WorkerMessage.BodyEnded(run));
+                            return idle(host, worker, self, timers);
+                        }
+                        case Due(var action) -> action.run();
+                        case Stop(var row) when !watch.isInterrupted() && interrupt(row) -> watch.interrupted();
+                        case Carry _, Stop _, Retire _ -> {}
                     }
                     return isGivenUp ? Behaviors.stopped() : Behaviors.same();
                 },

@@ -122,25 +122,38 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
     @Override
     public Receive<WorkerCommand> createReceive() {
         return newReceiveBuilder()
-                .onMessage(WorkerMessage.BodyBegun.class, this::onBodyBegun)
-                .onMessage(WorkerMessage.BodyEnded.class, this::onBodyEnded)
-                .onMessage(WorkerMessage.StopBody.class, this::onStopBody)
-                .onMessage(WorkerMessage.Flush.class, flush -> onFlush())
-                .onMessage(WorkerCommand.SupervisorFrame.class, this::onFrame)
-                .onMessage(WorkerCommand.PeerFrame.class, this::onFrame)
-                .onMessage(LocalSupervisorFrame.class, this::onFrame)
-                .onMessage(LocalPeerFrame.class, this::onFrame)
-                .onMessage(WorkerMessage.Fetched.class, this::onFetched)
-                .onMessage(WorkerMessage.RetryLater.class, this::onRetryLater)
-                .onMessage(WorkerMessage.RetryDue.class, this::onRetryDue)
-                .onMessage(WorkerMessage.Broken.class, this::onBroken)
-                .onMessage(WorkerMessage.BodyStuck.class, this::onBodyStuck)
-                .onMessage(WorkerMessage.RegistrationEnded.class, this::onRegistrationEnded)
-                .onMessage(WorkerMessage.Tick.class, tick -> onTick())
-                .onMessage(WorkerMessage.Depart.class, this::onDepart)
-                .onMessage(WorkerMessage.Stop.class, stop -> Behaviors.stopped())
+                .onAnyMessage(this::onMessage)
                 .onSignal(PostStop.class, stop -> onPostStop())
                 .build();
+    }
+
+    private Behavior<WorkerCommand> onMessage(WorkerCommand message) {
+        return switch (message) {
+            case WorkerMessage own -> onOwn(own);
+            case WorkerCommand.SupervisorFrame frame -> onFrame(frame);
+            case WorkerCommand.PeerFrame frame -> onFrame(frame);
+            case LocalSupervisorFrame frame -> onFrame(frame);
+            case LocalPeerFrame frame -> onFrame(frame);
+            case WorkerCommand.Local _ -> Behaviors.unhandled();
+        };
+    }
+
+    private Behavior<WorkerCommand> onOwn(WorkerMessage message) {
+        return switch (message) {
+            case WorkerMessage.BodyBegun begun -> onBodyBegun(begun);
+            case WorkerMessage.BodyEnded ended -> onBodyEnded(ended);
+            case WorkerMessage.StopBody body -> onStopBody(body);
+            case WorkerMessage.Flush _ -> onFlush();
+            case WorkerMessage.Fetched fetched -> onFetched(fetched);
+            case WorkerMessage.RetryLater later -> onRetryLater(later);
+            case WorkerMessage.RetryDue due -> onRetryDue(due);
+            case WorkerMessage.Broken broken -> onBroken(broken);
+            case WorkerMessage.BodyStuck stuck -> onBodyStuck(stuck);
+            case WorkerMessage.RegistrationEnded ended -> onRegistrationEnded(ended);
+            case WorkerMessage.Tick _ -> onTick();
+            case WorkerMessage.Depart depart -> onDepart(depart);
+            case WorkerMessage.Stop _ -> Behaviors.stopped();
+        };
     }
 
     private Behavior<WorkerCommand> onFrame(WorkerCommand frame) {

@@ -57,23 +57,44 @@ public final class GraphAudit {
             return;
         }
         writers.next(audited.number(), audited.writer());
-        if (audited.event() instanceof GraphEvent.RunBegan began) {
-            beginRun(began);
-            return;
-        }
-        if (audited.event() instanceof EpochStarted started) {
-            findings.require(
-                    started.epoch() > epoch,
-                    AuditRule.EPOCHS_FOLLOW,
-                    () -> "epoch " + started.epoch() + " follows epoch " + epoch);
-            left = started.epoch() > epoch + 1;
-            epoch = started.epoch();
-            return;
-        }
-        if (audited.event() instanceof GraphEvent.TimelineEntered entered
-                && !entered.loss().isEmpty()) {
-            left = false;
-            return;
+        switch (audited.event()) {
+            case GraphEvent.RunBegan began -> {
+                beginRun(began);
+                return;
+            }
+            case EpochStarted started -> {
+                findings.require(
+                        started.epoch() > epoch,
+                        AuditRule.EPOCHS_FOLLOW,
+                        () -> "epoch " + started.epoch() + " follows epoch " + epoch);
+                left = started.epoch() > epoch + 1;
+                epoch = started.epoch();
+                return;
+            }
+            case GraphEvent.TimelineEntered entered
+            when !entered.loss().isEmpty() -> {
+                left = false;
+                return;
+            }
+            case GraphEvent.EventsLost _,
+                    GraphEvent.TimelineEntered _,
+                    GraphEvent.ResultsCarried _,
+                    GraphEvent.GraphRestated _,
+                    GraphEvent.RunRequested _,
+                    GraphEvent.RunInherited _,
+                    GraphEvent.GraphPruned _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfAttempt _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _ -> {}
         }
         findings.require(
                 !left || audited.event() instanceof GraphEvent.EventsLost,
@@ -113,33 +134,49 @@ public final class GraphAudit {
     }
 
     private void accept(GraphEvent event) {
-        if (event instanceof GraphPart part) {
-            parts.add(part);
-        } else if (event instanceof GraphSubmitted submitted) {
-            growth.append(parts.join(0, submitted.parts()));
-        } else if (event instanceof GraphExtended extended) {
-            growth.append(parts.join(extended.sequence(), extended.parts()));
-        } else if (event instanceof GraphEvent.TasksCalled called) {
-            graph.append(growth.called(called.call(), called.tasks()).segment());
-        } else if (event instanceof GraphEvent.ChoiceMade made) {
-            graph.append(growth.decided(made.decision()).segment());
-        } else if (event instanceof GraphEvent.TasksSkipped skipped) {
-            tasks.skipped(skipped.tasks());
-        } else if (event instanceof TasksDispatched dispatched) {
-            tasks.dispatched(dispatched);
-        } else if (event instanceof TasksCompleted completed) {
-            growth.completed(completed.completions());
-            tasks.completed(completed);
-        } else if (event instanceof ResultsRecomputed again) {
-            tasks.recomputed(again);
-        } else if (event instanceof TaskFailed failed) {
-            tasks.failed(failed);
-        } else if (event instanceof GraphEvent.TaskCancelled cancelled) {
-            tasks.cancelled(cancelled);
-        } else if (event instanceof GraphEvent.TasksRevived revived) {
-            tasks.revived(revived);
-        } else if (event instanceof GraphCompleted completed) {
-            end(completed.outcome());
+        switch (event) {
+            case GraphPart part -> parts.add(part);
+            case GraphSubmitted submitted -> growth.append(parts.join(0, submitted.parts()));
+            case GraphExtended extended -> growth.append(parts.join(extended.sequence(), extended.parts()));
+            case GraphEvent.TasksCalled called ->
+                graph.append(growth.called(called.call(), called.tasks()).segment());
+            case GraphEvent.ChoiceMade(var decision) ->
+                graph.append(growth.decided(decision).segment());
+            case GraphEvent.TasksSkipped skipped -> tasks.skipped(skipped.tasks());
+            case TasksDispatched dispatched -> tasks.dispatched(dispatched);
+            case TasksCompleted completed -> {
+                growth.completed(completed.completions());
+                tasks.completed(completed);
+            }
+            case ResultsRecomputed again -> tasks.recomputed(again);
+            case TaskFailed failed -> tasks.failed(failed);
+            case GraphEvent.TaskCancelled cancelled -> tasks.cancelled(cancelled);
+            case GraphEvent.TasksRevived revived -> tasks.revived(revived);
+            case GraphCompleted completed -> end(completed.outcome());
+            case GraphEvent.GraphSealed _,
+                    GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.EffectsRecalled _,
+                    GraphEvent.RetriesExpedited _,
+                    GraphEvent.ResultsMissing _,
+                    GraphEvent.ResultsAdopted _,
+                    GraphEvent.CallLimited _,
+                    GraphEvent.CallSuspended _,
+                    GraphEvent.CallAbandoned _,
+                    GraphEvent.WorkflowReset _,
+                    GraphEvent.CallEquated _,
+                    GraphEvent.CallInterrupted _,
+                    GraphEvent.ValueExposed _,
+                    GraphEvent.CleanUpsRequested _,
+                    GraphEvent.GraphResumed _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

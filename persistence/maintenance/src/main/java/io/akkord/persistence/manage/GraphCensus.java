@@ -51,10 +51,23 @@ public record GraphCensus(
         Optional<Damage> damage = histories.forEach(id, GraphEventSchema.INSTANCE, stored -> {
             events[0]++;
             free[0] = stored.event() instanceof GraphEvent.GraphPruned;
-            if (stored.event() instanceof GraphEvent.GraphCompleted) {
-                endedAt[0] = stored.wallMillis();
-            } else if (stored.event() instanceof GraphEvent.GraphResumed) {
-                endedAt[0] = 0;
+            switch (stored.event()) {
+                case GraphEvent.GraphCompleted _ -> endedAt[0] = stored.wallMillis();
+                case GraphEvent.GraphResumed _ -> endedAt[0] = 0;
+                case GraphEvent.GraphCancelled _,
+                        GraphEvent.OfEpoch _,
+                        GraphEvent.OfSubmission _,
+                        GraphEvent.OfAttempt _,
+                        GraphEvent.OfIntervention _,
+                        GraphEvent.OfResult _,
+                        GraphEvent.OfWorker _,
+                        GraphEvent.OfCall _,
+                        GraphEvent.OfChoice _,
+                        GraphEvent.OfWait _,
+                        GraphEvent.OfCode _,
+                        GraphEvent.OfControl _,
+                        GraphEvent.OfSchedule _,
+                        GraphEvent.OfHistory _ -> {}
             }
         });
         if (free[0] && damage.isEmpty()) {

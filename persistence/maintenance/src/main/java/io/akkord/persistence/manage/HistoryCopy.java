@@ -144,9 +144,26 @@ record HistoryCopy(
                 ledger.apply(event);
                 code.apply(event);
                 isPruned = event instanceof GraphEvent.GraphPruned;
-                hasRestatement |= isPruned
-                        || event instanceof GraphEvent.RunBegan
-                        || (event instanceof GraphEvent.GraphRestated piece && piece.last());
+                hasRestatement |= switch (event) {
+                    case GraphEvent.GraphRestated piece -> piece.last();
+                    case GraphEvent.GraphPruned _, GraphEvent.RunBegan _ -> true;
+                    case GraphEvent.ResultsCarried _,
+                            GraphEvent.RunRequested _,
+                            GraphEvent.RunInherited _,
+                            GraphEvent.OfEpoch _,
+                            GraphEvent.OfSubmission _,
+                            GraphEvent.OfAttempt _,
+                            GraphEvent.OfIntervention _,
+                            GraphEvent.OfResult _,
+                            GraphEvent.OfWorker _,
+                            GraphEvent.OfCall _,
+                            GraphEvent.OfChoice _,
+                            GraphEvent.OfWait _,
+                            GraphEvent.OfCode _,
+                            GraphEvent.OfControl _,
+                            GraphEvent.OfEnd _,
+                            GraphEvent.OfSchedule _ -> false;
+                };
                 outcome = GraphEvent.endAfter(event, outcome);
             }
         }

@@ -61,11 +61,29 @@ public sealed interface PastMoment {
         return count;
     }
 
-    private static boolean isOpening(Object event) {
-        return event instanceof GraphEvent.RunBegan
-                || event instanceof GraphEvent.RunInherited
-                || event instanceof GraphEvent.ResultsCarried
-                || event instanceof GraphEvent.GraphRestated;
+    private static boolean isOpening(Object stored) {
+        return stored instanceof GraphEvent event
+                && switch (event) {
+                    case GraphEvent.RunBegan _,
+                            GraphEvent.RunInherited _,
+                            GraphEvent.ResultsCarried _,
+                            GraphEvent.GraphRestated _ -> true;
+                    case GraphEvent.RunRequested _,
+                            GraphEvent.GraphPruned _,
+                            GraphEvent.OfEpoch _,
+                            GraphEvent.OfSubmission _,
+                            GraphEvent.OfAttempt _,
+                            GraphEvent.OfIntervention _,
+                            GraphEvent.OfResult _,
+                            GraphEvent.OfWorker _,
+                            GraphEvent.OfCall _,
+                            GraphEvent.OfChoice _,
+                            GraphEvent.OfWait _,
+                            GraphEvent.OfCode _,
+                            GraphEvent.OfControl _,
+                            GraphEvent.OfEnd _,
+                            GraphEvent.OfSchedule _ -> false;
+                };
     }
 
     /** After the last event. */

@@ -61,42 +61,73 @@ public final class RunRecord {
         firstMillis = firstMillis == 0 ? stored.wallMillis() : firstMillis;
         lastMillis = stored.wallMillis();
         GraphEvent event = stored.event();
-        if (event instanceof GraphEvent.GraphPart part) {
-            addPart(part);
-        } else if (event instanceof GraphEvent.GraphSubmitted submitted) {
-            marks = TokenMarks.NONE;
-            life = submitted.life();
-            append();
-        } else if (event instanceof GraphEvent.TimelineEntered entered && entered.firstTask() != Timeline.NO_MARK) {
-            marks = marks.with(entered.firstTask(), entered.mark());
-        } else if (event instanceof GraphEvent.GraphExtended) {
-            append();
-        } else if (event instanceof GraphEvent.TasksCalled called) {
-            graph.append(growth.called(called.call(), called.tasks()).segment());
-            grow();
-        } else if (event instanceof GraphEvent.ChoiceMade made) {
-            graph.append(growth.decided(made.decision()).segment());
-            grow();
-        } else if (event instanceof GraphEvent.GraphResumed) {
-            outcome = "";
-        } else if (event instanceof GraphEvent.WorkerSeen seen) {
-            workers.put(seen.worker(), seen.workerId());
-        } else if (event instanceof GraphEvent.TasksCompleted completed) {
-            complete(completed.workers(), completed.completions());
-            growth.completed(completed.completions());
-            grow();
-        } else if (event instanceof GraphEvent.ResultsRecomputed again) {
-            complete(again.workers(), again.completions());
-        } else if (event instanceof GraphEvent.TasksRevived revived) {
-            Arrays.stream(revived.tasks()).forEach(failures::remove);
-        } else if (event instanceof GraphEvent.TaskFailed failed) {
-            states[failed.task()] = TaskState.FAILED;
-            ranOn[failed.task()] = failed.worker();
-            failures.put(failed.task(), failed);
-        } else if (event instanceof GraphEvent.ResultsMissing missing && missing.worker() == ToWorker.FROM_CHECKPOINT) {
-            Arrays.stream(missing.results()).forEach(task -> places[task] = Place.NOWHERE);
-        } else if (event instanceof GraphEvent.GraphCompleted end) {
-            outcome = end.outcome().name();
+        switch (event) {
+            case GraphEvent.GraphPart part -> addPart(part);
+            case GraphEvent.GraphSubmitted submitted -> {
+                marks = TokenMarks.NONE;
+                life = submitted.life();
+                append();
+            }
+            case GraphEvent.TimelineEntered entered
+            when entered.firstTask() != Timeline.NO_MARK -> marks = marks.with(entered.firstTask(), entered.mark());
+            case GraphEvent.GraphExtended _ -> append();
+            case GraphEvent.TasksCalled(var call, var tasks) -> {
+                graph.append(growth.called(call, tasks).segment());
+                grow();
+            }
+            case GraphEvent.ChoiceMade(var decision) -> {
+                graph.append(growth.decided(decision).segment());
+                grow();
+            }
+            case GraphEvent.GraphResumed _ -> outcome = "";
+            case GraphEvent.WorkerSeen(var worker, var workerId, var _) -> workers.put(worker, workerId);
+            case GraphEvent.TasksCompleted completed -> {
+                complete(completed.workers(), completed.completions());
+                growth.completed(completed.completions());
+                grow();
+            }
+            case GraphEvent.ResultsRecomputed again -> complete(again.workers(), again.completions());
+            case GraphEvent.TasksRevived(var tasks) -> Arrays.stream(tasks).forEach(failures::remove);
+            case GraphEvent.TaskFailed failed -> {
+                states[failed.task()] = TaskState.FAILED;
+                ranOn[failed.task()] = failed.worker();
+                failures.put(failed.task(), failed);
+            }
+            case GraphEvent.ResultsMissing(var worker, var results, var _)
+            when worker == ToWorker.FROM_CHECKPOINT ->
+                Arrays.stream(results).forEach(task -> places[task] = Place.NOWHERE);
+            case GraphEvent.GraphCompleted end -> outcome = end.outcome().name();
+            case GraphEvent.EpochStarted _,
+                    GraphEvent.EventsLost _,
+                    GraphEvent.TimelineEntered _,
+                    GraphEvent.GraphSealed _,
+                    GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.EffectsRecalled _,
+                    GraphEvent.TaskCancelled _,
+                    GraphEvent.RetriesExpedited _,
+                    GraphEvent.ResultsMissing _,
+                    GraphEvent.ResultsAdopted _,
+                    GraphEvent.WorkerAdopted _,
+                    GraphEvent.WorkerLost _,
+                    GraphEvent.ExecutingDied _,
+                    GraphEvent.WorkerLeaving _,
+                    GraphEvent.CallLimited _,
+                    GraphEvent.CallSuspended _,
+                    GraphEvent.CallAbandoned _,
+                    GraphEvent.WorkflowReset _,
+                    GraphEvent.CallEquated _,
+                    GraphEvent.CallInterrupted _,
+                    GraphEvent.ValueExposed _,
+                    GraphEvent.TasksSkipped _,
+                    GraphEvent.CleanUpsRequested _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

@@ -21,33 +21,51 @@ public final class CheckpointLedger {
 
     /** Takes the next event. */
     public void apply(GraphEvent event) {
-        if (event instanceof GraphEvent.TasksCompleted completed) {
-            note(completed.completions());
-        } else if (event instanceof GraphEvent.ResultsRecomputed again) {
-            note(again.completions());
-        } else if (event instanceof GraphEvent.ResultsMissing missing && missing.worker() == ToWorker.FROM_CHECKPOINT) {
-            for (int task : missing.results()) {
-                digests.remove(task);
+        switch (event) {
+            case GraphEvent.TasksCompleted(var _, var completions) -> note(completions);
+            case GraphEvent.ResultsRecomputed(var _, var completions) -> note(completions);
+            case GraphEvent.ResultsMissing(var worker, var results, var _)
+            when worker == ToWorker.FROM_CHECKPOINT -> {
+                for (int task : results) {
+                    digests.remove(task);
+                }
             }
-        } else if (event instanceof GraphEvent.SignalReceived signal) {
-            note(signal.value());
-        } else if (event instanceof GraphEvent.TypedSignalReceived typed) {
-            note(typed.signal().value());
-        } else if (event instanceof GraphEvent.ResultTaken taken) {
-            note(taken.value());
-        } else if (event instanceof GraphEvent.GraphCompleted) {
-            given.putAll(digests.tailMap(Given.FIRST_STORED));
-            digests.keySet().removeIf(number -> number >= Given.FIRST_STORED);
-        } else if (event instanceof GraphEvent.GraphResumed) {
-            digests.putAll(given);
-        } else if (event instanceof GraphEvent.GraphRestated restated) {
-            state.add(restated).ifPresent(this::restate);
-        } else if (event instanceof GraphEvent.RunBegan || event instanceof GraphEvent.RunInherited) {
-            given.clear();
-            nextRun.apply(event);
-            restate(nextRun);
-        } else if (event instanceof GraphEvent.GraphPruned) {
-            digests.clear();
+            case GraphEvent.SignalReceived signal -> note(signal.value());
+            case GraphEvent.TypedSignalReceived(var signal, var _) -> note(signal.value());
+            case GraphEvent.ResultTaken(var _, var value) -> note(value);
+            case GraphEvent.GraphCompleted _ -> {
+                given.putAll(digests.tailMap(Given.FIRST_STORED));
+                digests.keySet().removeIf(number -> number >= Given.FIRST_STORED);
+            }
+            case GraphEvent.GraphResumed _ -> digests.putAll(given);
+            case GraphEvent.GraphRestated restated -> state.add(restated).ifPresent(this::restate);
+            case GraphEvent.RunBegan _, GraphEvent.RunInherited _ -> {
+                given.clear();
+                nextRun.apply(event);
+                restate(nextRun);
+            }
+            case GraphEvent.GraphPruned _ -> digests.clear();
+            case GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.ResultsMissing _,
+                    GraphEvent.ResultsAdopted _,
+                    GraphEvent.TimersSet _,
+                    GraphEvent.SignalReturned _,
+                    GraphEvent.SignalTaken _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.ResultsCarried _,
+                    GraphEvent.RunRequested _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfSchedule _ -> {}
         }
     }
 

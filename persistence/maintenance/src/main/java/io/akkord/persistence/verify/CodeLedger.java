@@ -28,23 +28,49 @@ public final class CodeLedger {
     /** Takes the next event. */
     public void apply(GraphEvent event) {
         end = GraphEvent.endAfter(event, end);
-        if (event instanceof GraphEvent.GraphPart part && part.sequence() == 0) {
-            if (part.index() == 0) {
-                parts.clear();
+        switch (event) {
+            case GraphEvent.GraphPart(var sequence, var index, var bytes)
+            when sequence == 0 -> {
+                if (index == 0) {
+                    parts.clear();
+                }
+                parts.add(bytes);
             }
-            parts.add(part.bytes());
-        } else if (event instanceof GraphEvent.GraphSubmitted) {
-            program = () -> programOf(SegmentCodec.join(parts));
-        } else if (event instanceof GraphEvent.CodeReplaced replaced) {
-            program = replaced::hash;
-        } else if (event instanceof GraphEvent.ScheduleSet set) {
-            scheduled = set.run();
-        } else if (event instanceof GraphEvent.GraphRestated restated) {
-            state.add(restated).ifPresent(this::restate);
-        } else if (event instanceof GraphEvent.GraphPruned) {
-            program = () -> "";
-            scheduled = new byte[0];
-            end = Optional.empty();
+            case GraphEvent.GraphSubmitted _ -> program = () -> programOf(SegmentCodec.join(parts));
+            case GraphEvent.CodeReplaced replaced -> program = replaced::hash;
+            case GraphEvent.ScheduleSet(var _, var run, var _) -> scheduled = run;
+            case GraphEvent.GraphRestated restated -> state.add(restated).ifPresent(this::restate);
+            case GraphEvent.GraphPruned _ -> {
+                program = () -> "";
+                scheduled = new byte[0];
+                end = Optional.empty();
+            }
+            case GraphEvent.GraphPart _,
+                    GraphEvent.GraphExtended _,
+                    GraphEvent.GraphSealed _,
+                    GraphEvent.CodeAccepted _,
+                    GraphEvent.RunDue _,
+                    GraphEvent.SchedulePoliciesSet _,
+                    GraphEvent.RunsQueued _,
+                    GraphEvent.RunsRequested _,
+                    GraphEvent.RunStarted _,
+                    GraphEvent.RunsDropped _,
+                    GraphEvent.ScheduleRewound _,
+                    GraphEvent.RunSubmitted _,
+                    GraphEvent.ResultsCarried _,
+                    GraphEvent.RunBegan _,
+                    GraphEvent.RunRequested _,
+                    GraphEvent.RunInherited _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfAttempt _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _ -> {}
         }
     }
 

@@ -78,30 +78,32 @@ public final class Catalogue {
 
     /** Returns false if the command is not meant for the catalogue itself. */
     public boolean handle(CatalogueCommand command) {
-        if (command instanceof CatalogueCommand.EnterGraph enter) {
-            refusal.ifPresentOrElse(enter.replyTo()::tell, () -> enter(enter));
-        } else if (command instanceof CatalogueCommand.LeaveGraph leave) {
-            leave(leave);
-            slots.release(leave.graph());
-        } else if (command instanceof CatalogueCommand.GraphAwake awake) {
-            waker.awake(awake.graph());
-        } else if (command instanceof CatalogueCommand.GraphAsleep asleep) {
-            slots.unpark(asleep.graph());
-            waker.stopped(asleep.graph());
-        } else if (command instanceof CatalogueCommand.WakeLater later) {
-            waker.passivated(later.graph(), later.wallMillis());
-        } else if (command instanceof CatalogueCommand.GraphGone gone) {
-            forget(gone.graph());
-        } else if (command instanceof CatalogueCommand.GraphStays stays) {
-            pruning.stays(stays.graph());
-        } else if (command instanceof CatalogueCommand.ListGraphs list) {
-            flush(() -> list.replyTo().tell(refusal.orElseGet(this::listing)));
-        } else if (command instanceof CatalogueCommand.AdmitGraph admit) {
-            quotas.admit(admit);
-        } else if (command instanceof CatalogueCommand.ReportUsage report) {
-            quotas.report(state, report.usage(), isOpen(report.usage().graph()));
-        } else {
-            return slots.handle(command);
+        switch (command) {
+            case CatalogueCommand.EnterGraph enter ->
+                refusal.ifPresentOrElse(enter.replyTo()::tell, () -> enter(enter));
+            case CatalogueCommand.LeaveGraph leave -> {
+                leave(leave);
+                slots.release(leave.graph());
+            }
+            case CatalogueCommand.GraphAwake(var graph) -> waker.awake(graph);
+            case CatalogueCommand.GraphAsleep(var graph) -> {
+                slots.unpark(graph);
+                waker.stopped(graph);
+            }
+            case CatalogueCommand.WakeLater(var graph, var wallMillis) -> waker.passivated(graph, wallMillis);
+            case CatalogueCommand.GraphGone(var graph) -> forget(graph);
+            case CatalogueCommand.GraphStays(var graph) -> pruning.stays(graph);
+            case CatalogueCommand.ListGraphs(var replyTo) ->
+                flush(() -> replyTo.tell(refusal.orElseGet(this::listing)));
+            case CatalogueCommand.AdmitGraph admit -> quotas.admit(admit);
+            case CatalogueCommand.ReportUsage(var usage) -> quotas.report(state, usage, isOpen(usage.graph()));
+            case CatalogueCommand.ToArbiter _,
+                    CatalogueCommand.ClaimSlots _,
+                    CatalogueCommand.QueueGraph _,
+                    CatalogueCommand.ReleaseSlots _,
+                    CatalogueCommand.Local _ -> {
+                return slots.handle(command);
+            }
         }
         return true;
     }

@@ -99,10 +99,13 @@ public final class CatalogueRequests {
     private void askCatalogue(Recipient<ClientReply> client, Consumer<CatalogueReply.Listing> then) {
         asker.<CatalogueReply>ask(
                 replyTo -> catalogue.tell(new CatalogueCommand.ListGraphs(replyTo)), CATALOGUE_TIMEOUT, reply -> {
-                    if (reply.orElse(null) instanceof CatalogueReply.Listing all) {
-                        then.accept(all);
-                    } else if (reply.orElse(null) instanceof CatalogueReply.Unusable unusable) {
-                        client.tell(new ClientReply.Damaged(unusable.message()));
+                    if (reply.isEmpty()) {
+                        return;
+                    }
+                    switch (reply.get()) {
+                        case CatalogueReply.Listing all -> then.accept(all);
+                        case CatalogueReply.Unusable(var message) -> client.tell(new ClientReply.Damaged(message));
+                        case CatalogueReply.Entered _, CatalogueReply.Admission _, CatalogueReply.Allocated _ -> {}
                     }
                 });
     }
@@ -122,10 +125,19 @@ public final class CatalogueRequests {
             if (reply.isEmpty()) {
                 statuses.add(GraphSummary.notAnswering(new GraphId(graph), STATUS_TIMEOUT)
                         .status());
-            } else if (reply.get() instanceof ClientReply.Status status) {
-                statuses.add(status.status());
-            } else if (reply.get() instanceof ClientReply.Damaged damaged) {
-                statuses.add(damaged.asStatus(new GraphId(graph)));
+            } else {
+                switch (reply.get()) {
+                    case ClientReply.Status(var status) -> statuses.add(status);
+                    case ClientReply.Damaged damaged -> statuses.add(damaged.asStatus(new GraphId(graph)));
+                    case ClientReply.PartTaken _,
+                            ClientReply.Accepted _,
+                            ClientReply.Refused _,
+                            ClientReply.Deleted _,
+                            ClientReply.OfResult _,
+                            ClientReply.Report _,
+                            ClientReply.OfCluster _,
+                            ClientReply.OfOutbox _ -> {}
+                }
             }
             replyIfComplete();
         }

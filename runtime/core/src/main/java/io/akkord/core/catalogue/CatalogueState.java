@@ -50,25 +50,27 @@ public final class CatalogueState {
 
     /** Applies a fact that is not recorded in the catalogue's history, because the index has it. */
     public void note(CatalogueEvent event) {
-        if (event instanceof CatalogueEvent.CatalogueIndexed indexed) {
-            indexedMillis = OptionalLong.of(indexed.wallMillis());
-        } else if (event instanceof CatalogueEvent.GraphOpened opened) {
-            open.put(opened.id(), opened.wallMillis());
-            closed.remove(opened.id());
-        } else if (event instanceof CatalogueEvent.GraphClosed ended) {
-            open.remove(ended.id());
-            close(ended.id(), new Closed(ended.outcome(), ended.wallMillis()));
-        } else if (event instanceof CatalogueEvent.GraphForgotten forgotten) {
-            open.remove(forgotten.id());
-            closed.remove(forgotten.id());
-            charges.remove(forgotten.id());
-        } else if (event instanceof CatalogueEvent.GraphsCharged charged) {
-            charge(charged);
-        } else if (event instanceof CatalogueEvent.CatalogueStarted started) {
-            epoch = started.epoch();
-            node = started.node();
-        } else if (event instanceof CatalogueEvent.CatalogueRestated restated) {
-            restate(restated);
+        switch (event) {
+            case CatalogueEvent.CatalogueIndexed(var wallMillis) -> indexedMillis = OptionalLong.of(wallMillis);
+            case CatalogueEvent.GraphOpened(var id, var wallMillis) -> {
+                open.put(id, wallMillis);
+                closed.remove(id);
+            }
+            case CatalogueEvent.GraphClosed(var id, var outcome, var wallMillis) -> {
+                open.remove(id);
+                close(id, new Closed(outcome, wallMillis));
+            }
+            case CatalogueEvent.GraphForgotten(var id, var _) -> {
+                open.remove(id);
+                closed.remove(id);
+                charges.remove(id);
+            }
+            case CatalogueEvent.GraphsCharged charged -> charge(charged);
+            case CatalogueEvent.CatalogueStarted started -> {
+                epoch = started.epoch();
+                node = started.node();
+            }
+            case CatalogueEvent.CatalogueRestated restated -> restate(restated);
         }
     }
 

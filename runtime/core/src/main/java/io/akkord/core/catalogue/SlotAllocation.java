@@ -63,20 +63,33 @@ final class SlotAllocation {
 
     /** Returns false for a command that is not about slots. */
     boolean handle(CatalogueCommand command) {
-        if (command instanceof CatalogueCommand.ClaimSlots claim) {
-            Recipient<CatalogueReply> supervisor = claim.replyTo();
-            readWorkers();
-            allocator.claim(
-                    claim.claim(), answer -> supervisor.tell(new CatalogueReply.Allocated(answer)), timers.nanos());
-        } else if (command instanceof CatalogueCommand.QueueGraph queued) {
-            readWorkers();
-            unpark(queued.claim().graph());
-            waker.passivated(queued.claim().graph(), queued.wallMillis());
-            allocator.park(queued.claim(), timers.nanos());
-        } else if (command instanceof CatalogueCommand.ReleaseSlots release) {
-            release(release.graph());
-        } else {
-            return false;
+        switch (command) {
+            case CatalogueCommand.ClaimSlots(var claim, var replyTo) -> {
+                Recipient<CatalogueReply> supervisor = replyTo;
+                readWorkers();
+                allocator.claim(claim, answer -> supervisor.tell(new CatalogueReply.Allocated(answer)), timers.nanos());
+            }
+            case CatalogueCommand.QueueGraph(var claim, var wallMillis) -> {
+                readWorkers();
+                unpark(claim.graph());
+                waker.passivated(claim.graph(), wallMillis);
+                allocator.park(claim, timers.nanos());
+            }
+            case CatalogueCommand.ReleaseSlots release -> release(release.graph());
+            case CatalogueCommand.EnterGraph _,
+                    CatalogueCommand.LeaveGraph _,
+                    CatalogueCommand.GraphAwake _,
+                    CatalogueCommand.GraphAsleep _,
+                    CatalogueCommand.WakeLater _,
+                    CatalogueCommand.GraphGone _,
+                    CatalogueCommand.GraphStays _,
+                    CatalogueCommand.ListGraphs _,
+                    CatalogueCommand.ToArbiter _,
+                    CatalogueCommand.AdmitGraph _,
+                    CatalogueCommand.ReportUsage _,
+                    CatalogueCommand.Local _ -> {
+                return false;
+            }
         }
         allocateSoon();
         return true;

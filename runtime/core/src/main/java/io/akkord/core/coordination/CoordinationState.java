@@ -29,29 +29,30 @@ public final class CoordinationState {
 
     public void apply(CoordinationEvent event) {
         eventsSinceRestated++;
-        if (event instanceof CoordinationStarted started) {
-            begin(started.epoch(), started.node(), started.token());
-        } else if (event instanceof CoordinationRestated restated) {
-            clear();
-            begin(restated.epoch(), restated.node(), restated.token());
-        } else if (event instanceof LeaseBegun begun) {
-            leases.put(begun.owner(), new Lease(begun));
-            token = Math.max(token, begun.lease());
-        } else if (event instanceof LeaseEnded ended) {
-            leases.remove(ended.owner());
-        } else if (event instanceof AskAnswered answered) {
-            lease(answered.owner(), answered.version())
-                    .answers
-                    .put(answered.answer().ask(), answered);
-            token = answered.holds().isEmpty()
-                    ? token
-                    : Math.max(token, answered.answer().number());
-        } else if (event instanceof AskForgotten forgotten) {
-            lease(forgotten.owner(), forgotten.version()).answers.remove(forgotten.ask());
-        } else if (event instanceof RateUsed used) {
-            rates.add(used);
-        } else {
-            values.apply(event);
+        switch (event) {
+            case CoordinationStarted started -> begin(started.epoch(), started.node(), started.token());
+            case CoordinationRestated restated -> {
+                clear();
+                begin(restated.epoch(), restated.node(), restated.token());
+            }
+            case LeaseBegun begun -> {
+                leases.put(begun.owner(), new Lease(begun));
+                token = Math.max(token, begun.lease());
+            }
+            case LeaseEnded(var owner) -> leases.remove(owner);
+            case AskAnswered answered -> {
+                lease(answered.owner(), answered.version())
+                        .answers
+                        .put(answered.answer().ask(), answered);
+                token = answered.holds().isEmpty()
+                        ? token
+                        : Math.max(token, answered.answer().number());
+            }
+            case AskForgotten(var owner, var version, var ask) ->
+                lease(owner, version).answers.remove(ask);
+            case RateUsed used -> rates.add(used);
+            case CoordinationEvent.VariableSet _, CoordinationEvent.ItemPut _, CoordinationEvent.ItemTaken _ ->
+                values.apply(event);
         }
     }
 

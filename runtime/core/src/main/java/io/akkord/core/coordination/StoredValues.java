@@ -29,18 +29,29 @@ public final class StoredValues {
     StoredValues() {}
 
     void apply(CoordinationEvent event) {
-        if (event instanceof VariableSet set) {
-            replaced(variable(set.name()), set.value());
-            variables.compute(set.name(), (name, old) -> set.value().length == 0 ? null : set.value());
-        } else if (event instanceof ItemPut put) {
-            replaced(NONE, put.value());
-            queues.computeIfAbsent(put.queue(), name -> new ArrayDeque<>()).add(put.value());
-        } else if (event instanceof ItemTaken taken) {
-            Deque<byte[]> items = Objects.requireNonNull(queues.get(taken.queue()));
-            replaced(items.remove(), NONE);
-            if (items.isEmpty()) {
-                queues.remove(taken.queue());
+        switch (event) {
+            case VariableSet set -> {
+                replaced(variable(set.name()), set.value());
+                variables.compute(set.name(), (name, old) -> set.value().length == 0 ? null : set.value());
             }
+            case ItemPut(var queue, var value) -> {
+                replaced(NONE, value);
+                queues.computeIfAbsent(queue, name -> new ArrayDeque<>()).add(value);
+            }
+            case ItemTaken(var queue) -> {
+                Deque<byte[]> items = Objects.requireNonNull(queues.get(queue));
+                replaced(items.remove(), NONE);
+                if (items.isEmpty()) {
+                    queues.remove(queue);
+                }
+            }
+            case CoordinationEvent.CoordinationStarted _,
+                    CoordinationEvent.CoordinationRestated _,
+                    CoordinationEvent.LeaseBegun _,
+                    CoordinationEvent.LeaseEnded _,
+                    CoordinationEvent.AskAnswered _,
+                    CoordinationEvent.AskForgotten _,
+                    CoordinationEvent.RateUsed _ -> {}
         }
     }
 

@@ -59,53 +59,87 @@ final class AttemptHistory {
 
     /** Takes note of what an event means for the attempts of the task. */
     void accept(int task, GraphEvent event, long number, long wallMillis) {
-        if (event instanceof GraphEvent.TasksCompleted completed) {
-            completed(task, completed.workers(), completed.completions().tasks(), number, wallMillis);
-        } else if (event instanceof GraphEvent.ResultsRecomputed again) {
-            completed(task, again.workers(), again.completions().tasks(), number, wallMillis);
-        } else if (event instanceof GraphEvent.TaskFailed failed && failed.task() == task) {
-            for (Begun attempt : live(failed.worker())) {
-                attempt.tries = failed.tries();
-                end(attempt, End.FAILED, String.valueOf(failed.failure()), number, wallMillis);
+        switch (event) {
+            case GraphEvent.TasksCompleted completed ->
+                completed(task, completed.workers(), completed.completions().tasks(), number, wallMillis);
+            case GraphEvent.ResultsRecomputed again ->
+                completed(task, again.workers(), again.completions().tasks(), number, wallMillis);
+            case GraphEvent.TaskFailed failed
+            when failed.task() == task -> {
+                for (Begun attempt : live(failed.worker())) {
+                    attempt.tries = failed.tries();
+                    end(attempt, End.FAILED, String.valueOf(failed.failure()), number, wallMillis);
+                }
+                endAll(End.OVERTAKEN, "the task failed", number, wallMillis);
             }
-            endAll(End.OVERTAKEN, "the task failed", number, wallMillis);
-        } else if (event instanceof GraphEvent.RetryScheduled retry && retry.task() == task) {
-            for (Begun attempt : live(retry.worker())) {
-                attempt.tries = retry.tries();
-                end(attempt, End.FAILED, String.valueOf(retry.failure()), number, wallMillis);
+            case GraphEvent.RetryScheduled retry
+            when retry.task() == task -> {
+                for (Begun attempt : live(retry.worker())) {
+                    attempt.tries = retry.tries();
+                    end(attempt, End.FAILED, String.valueOf(retry.failure()), number, wallMillis);
+                }
             }
-        } else if (event instanceof GraphEvent.ExecutingDied died && indexOf(died.tasks(), task) >= 0) {
-            live(died.worker()).forEach(attempt -> attempt.executing = true);
-        } else if (event instanceof GraphEvent.WorkerLost lost) {
-            lost(task, lost, number, wallMillis);
-        } else if (event instanceof GraphEvent.ResultsMissing missing
-                && missing.worker() != ToWorker.FROM_CHECKPOINT
-                && indexOf(missing.attempts(), task) >= 0) {
-            live(missing.worker())
-                    .forEach(attempt -> end(
-                            attempt,
-                            End.MISSING,
-                            "its worker no longer had it, or it failed while another attempt was active",
-                            number,
-                            wallMillis));
-        } else if (event instanceof GraphEvent.TasksRetracted retracted && indexOf(retracted.tasks(), task) >= 0) {
-            live(retracted.worker())
-                    .forEach(attempt -> end(
-                            attempt,
-                            End.RETRACTED,
-                            "its worker returned it unstarted, because another worker had an idle slot",
-                            number,
-                            wallMillis));
-        } else if (event instanceof GraphEvent.TaskCancelled cancelled
-                && (cancelled.task() == task || indexOf(cancelled.skipped(), task) >= 0)) {
-            endAll(End.OVERTAKEN, "a future was cancelled", number, wallMillis);
-        } else if (event instanceof GraphEvent.TasksSkipped skipped && indexOf(skipped.tasks(), task) >= 0) {
-            endAll(End.OVERTAKEN, "it was no longer needed", number, wallMillis);
-        } else if (event instanceof GraphEvent.TasksRevived again && indexOf(again.tasks(), task) >= 0) {
-            endAll(End.OVERTAKEN, "an upstream task had failed", number, wallMillis);
-            all.stream().reduce((earlier, later) -> later).ifPresent(last -> revived.set(last.dispatch.attempt() + 1));
-        } else if (event instanceof GraphEvent.GraphCompleted) {
-            endAll(End.OVERTAKEN, "the graph ended", number, wallMillis);
+            case GraphEvent.ExecutingDied died
+            when indexOf(died.tasks(), task) >= 0 -> live(died.worker()).forEach(attempt -> attempt.executing = true);
+            case GraphEvent.WorkerLost lost -> lost(task, lost, number, wallMillis);
+            case GraphEvent.ResultsMissing(var worker, var _, var attempts)
+            when worker != ToWorker.FROM_CHECKPOINT && indexOf(attempts, task) >= 0 ->
+                live(worker)
+                        .forEach(attempt -> end(
+                                attempt,
+                                End.MISSING,
+                                "its worker no longer had it, or it failed while another attempt was active",
+                                number,
+                                wallMillis));
+            case GraphEvent.TasksRetracted(var worker, var tasks)
+            when indexOf(tasks, task) >= 0 ->
+                live(worker)
+                        .forEach(attempt -> end(
+                                attempt,
+                                End.RETRACTED,
+                                "its worker returned it unstarted, because another worker had an idle slot",
+                                number,
+                                wallMillis));
+            case GraphEvent.TaskCancelled cancelled
+            when (cancelled.task() == task || indexOf(cancelled.skipped(), task) >= 0) ->
+                endAll(End.OVERTAKEN, "a future was cancelled", number, wallMillis);
+            case GraphEvent.TasksSkipped(var tasks)
+            when indexOf(tasks, task) >= 0 -> endAll(End.OVERTAKEN, "it was no longer needed", number, wallMillis);
+            case GraphEvent.TasksRevived(var tasks)
+            when indexOf(tasks, task) >= 0 -> {
+                endAll(End.OVERTAKEN, "an upstream task had failed", number, wallMillis);
+                all.stream()
+                        .reduce((earlier, later) -> later)
+                        .ifPresent(last -> revived.set(last.dispatch.attempt() + 1));
+            }
+            case GraphEvent.GraphCompleted _ -> endAll(End.OVERTAKEN, "the graph ended", number, wallMillis);
+            case GraphEvent.RetryScheduled _,
+                    TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.EffectsRecalled _,
+                    GraphEvent.TaskCancelled _,
+                    GraphEvent.TasksRevived _,
+                    GraphEvent.RetriesExpedited _,
+                    GraphEvent.ResultsMissing _,
+                    GraphEvent.ResultsAdopted _,
+                    GraphEvent.WorkerSeen _,
+                    GraphEvent.WorkerAdopted _,
+                    GraphEvent.ExecutingDied _,
+                    GraphEvent.WorkerLeaving _,
+                    GraphEvent.ChoiceMade _,
+                    GraphEvent.TasksSkipped _,
+                    GraphEvent.CleanUpsRequested _,
+                    GraphEvent.GraphResumed _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

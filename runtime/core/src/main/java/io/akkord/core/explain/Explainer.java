@@ -53,20 +53,38 @@ public final class Explainer implements EventSink {
     @Override
     public void accept(long number, long wallMillis, GraphEvent event) {
         past.apply(event, task, dispatched -> attempts.begin(dispatched, number, wallMillis));
-        if (event instanceof GraphEvent.GraphSubmitted submitted) {
-            submittedMillis = submitted.wallMillis();
-        } else if (event instanceof GraphEvent.GraphRestated restated
-                && restated.last()
-                && past.graph().taskCount() > 0) {
-            begin = begin == 0 && timeline.isEmpty() ? number : begin;
-        } else if (event instanceof GraphEvent.TasksDispatched dispatched) {
-            timeline.dispatched(dispatched, wallMillis);
-        } else if (event instanceof GraphEvent.TasksCompleted completed) {
-            timeline.completed(completed, number, wallMillis);
-        } else if (event instanceof GraphEvent.EventsLost lost) {
-            notes.add(lost.text());
-        } else if (event instanceof GraphEvent.TaskFailed failed) {
-            failures.put(failed.task(), ": " + failed.failure());
+        switch (event) {
+            case GraphEvent.GraphSubmitted submitted -> submittedMillis = submitted.wallMillis();
+            case GraphEvent.GraphRestated restated
+            when restated.last() && past.graph().taskCount() > 0 ->
+                begin = begin == 0 && timeline.isEmpty() ? number : begin;
+            case GraphEvent.TasksDispatched dispatched -> timeline.dispatched(dispatched, wallMillis);
+            case GraphEvent.TasksCompleted completed -> timeline.completed(completed, number, wallMillis);
+            case GraphEvent.EventsLost lost -> notes.add(lost.text());
+            case GraphEvent.TaskFailed failed -> failures.put(failed.task(), ": " + failed.failure());
+            case GraphEvent.EpochStarted _,
+                    GraphEvent.TimelineEntered _,
+                    GraphEvent.GraphPart _,
+                    GraphEvent.GraphExtended _,
+                    GraphEvent.GraphSealed _,
+                    GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.ResultsCarried _,
+                    GraphEvent.GraphRestated _,
+                    GraphEvent.RunBegan _,
+                    GraphEvent.RunRequested _,
+                    GraphEvent.RunInherited _,
+                    GraphEvent.GraphPruned _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _ -> {}
         }
         grow();
         if (task >= 0) {

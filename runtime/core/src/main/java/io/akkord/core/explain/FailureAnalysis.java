@@ -53,11 +53,34 @@ public final class FailureAnalysis implements EventSink {
     @Override
     public void accept(long number, long wallMillis, GraphEvent event) {
         past.apply(event);
-        if (event instanceof GraphEvent.TaskFailed failed) {
-            String node = failed.worker() < 0 ? "" : state.workers().node(failed.worker());
-            roots.put(failed.task(), Root.of(failed.failure(), node));
-        } else if (event instanceof GraphEvent.WorkerLost lost && lost.tasks().length > 0) {
-            lostWorkers.add(state.workers().node(lost.worker()));
+        switch (event) {
+            case GraphEvent.TaskFailed failed -> {
+                String node = failed.worker() < 0 ? "" : state.workers().node(failed.worker());
+                roots.put(failed.task(), Root.of(failed.failure(), node));
+            }
+            case GraphEvent.WorkerLost(var worker, var tasks, var _)
+            when tasks.length > 0 -> lostWorkers.add(state.workers().node(worker));
+            case GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksCompleted _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.WorkerSeen _,
+                    GraphEvent.WorkerAdopted _,
+                    GraphEvent.WorkerLost _,
+                    GraphEvent.ExecutingDied _,
+                    GraphEvent.WorkerLeaving _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

@@ -34,10 +34,29 @@ public final class Profiler implements EventSink {
         past.apply(event);
         timeline.grow(past.taskCount());
         slots.accept(wallMillis, event);
-        isWhole |= event instanceof GraphEvent.GraphSubmitted;
         firstMillis = firstMillis == 0 && state.isSubmitted() ? wallMillis : firstMillis;
-        if (event instanceof GraphEvent.TasksCompleted completed) {
-            timeline.completed(completed, number, wallMillis);
+        switch (event) {
+            case GraphEvent.TasksCompleted completed -> timeline.completed(completed, number, wallMillis);
+            case GraphEvent.GraphSubmitted _ -> isWhole = true;
+            case GraphEvent.GraphPart _,
+                    GraphEvent.GraphExtended _,
+                    GraphEvent.GraphSealed _,
+                    GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

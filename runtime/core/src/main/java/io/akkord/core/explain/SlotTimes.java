@@ -20,14 +20,34 @@ final class SlotTimes {
             closeAll();
         }
         lastMillis = wallMillis;
-        if (event instanceof GraphEvent.WorkerAdopted adopted) {
-            close(adopted.worker());
-            slots.put(adopted.worker(), adopted.slots());
-            sinceMillis.put(adopted.worker(), wallMillis);
-        } else if (event instanceof GraphEvent.WorkerLost lost) {
-            close(lost.worker());
-        } else if (event instanceof GraphEvent.GraphCompleted || event instanceof GraphEvent.GraphPassivated) {
-            closeAll();
+        switch (event) {
+            case GraphEvent.WorkerAdopted adopted -> {
+                close(adopted.worker());
+                slots.put(adopted.worker(), adopted.slots());
+                sinceMillis.put(adopted.worker(), wallMillis);
+            }
+            case GraphEvent.WorkerLost(var worker, var _, var _) -> close(worker);
+            case GraphEvent.GraphCompleted _, GraphEvent.GraphPassivated _ -> closeAll();
+            case GraphEvent.WorkerSeen _,
+                    GraphEvent.ExecutingDied _,
+                    GraphEvent.WorkerLeaving _,
+                    GraphEvent.CancelRequested _,
+                    GraphEvent.GraphPaused _,
+                    GraphEvent.GraphUnpaused _,
+                    GraphEvent.SharingSet _,
+                    GraphEvent.GraphResumed _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfAttempt _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

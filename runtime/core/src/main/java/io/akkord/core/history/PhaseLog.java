@@ -59,27 +59,50 @@ final class PhaseLog implements StateWatcher {
     }
 
     private void touchedBy(GraphEvent event) {
-        if (event instanceof GraphEvent.TasksCompleted completed) {
-            Arrays.stream(completed.completions().tasks()).forEach(touched::add);
-        } else if (event instanceof GraphEvent.TaskFailed failed) {
-            touched.add(failed.task());
-        } else if (event instanceof GraphEvent.SignalTaken taken) {
-            touched.add(taken.task());
-        } else if (event instanceof GraphEvent.ResultTaken taken) {
-            touched.add(taken.task());
-        } else if (event instanceof GraphEvent.TaskCancelled cancelled) {
-            touched.add(cancelled.task());
-            Arrays.stream(cancelled.skipped()).forEach(touched::add);
-        } else if (event instanceof GraphEvent.TasksSkipped skipped) {
-            Arrays.stream(skipped.tasks()).forEach(touched::add);
-        } else if (event instanceof GraphEvent.TasksRevived revived) {
-            Arrays.stream(revived.tasks()).forEach(touched::add);
-        } else if (event instanceof GraphEvent.GraphResumed
-                || event instanceof GraphEvent.GraphCompleted
-                || event instanceof GraphEvent.GraphRestated) {
-            for (int task = 0; task < known; task++) {
+        switch (event) {
+            case GraphEvent.TasksCompleted(var _, var completions) ->
+                Arrays.stream(completions.tasks()).forEach(touched::add);
+            case GraphEvent.TaskFailed failed -> touched.add(failed.task());
+            case GraphEvent.SignalTaken(var task) -> touched.add(task);
+            case GraphEvent.ResultTaken(var task, var _) -> touched.add(task);
+            case GraphEvent.TaskCancelled(var task, var skipped) -> {
                 touched.add(task);
+                Arrays.stream(skipped).forEach(touched::add);
             }
+            case GraphEvent.TasksSkipped skipped ->
+                Arrays.stream(skipped.tasks()).forEach(touched::add);
+            case GraphEvent.TasksRevived revived ->
+                Arrays.stream(revived.tasks()).forEach(touched::add);
+            case GraphEvent.GraphResumed _, GraphEvent.GraphCompleted _, GraphEvent.GraphRestated _ -> {
+                for (int task = 0; task < known; task++) {
+                    touched.add(task);
+                }
+            }
+            case GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.EffectsRecalled _,
+                    GraphEvent.RetriesExpedited _,
+                    GraphEvent.ChoiceMade _,
+                    GraphEvent.CleanUpsRequested _,
+                    GraphEvent.TimersSet _,
+                    GraphEvent.SignalReceived _,
+                    GraphEvent.TypedSignalReceived _,
+                    GraphEvent.SignalReturned _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.ResultsCarried _,
+                    GraphEvent.RunBegan _,
+                    GraphEvent.RunRequested _,
+                    GraphEvent.RunInherited _,
+                    GraphEvent.GraphPruned _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfSchedule _ -> {}
         }
     }
 

@@ -59,19 +59,40 @@ public final class Runs {
     Runs() {}
 
     void accept(long number, long wallMillis, GraphEvent event) {
-        if (event instanceof GraphEvent.TasksCompleted completed) {
-            add(completed.workers(), completed.completions(), number);
-        } else if (event instanceof GraphEvent.ResultsRecomputed recomputed) {
-            add(recomputed.workers(), recomputed.completions(), number);
-        } else if (event instanceof GraphEvent.TaskFailed failed) {
-            marks.add(new Mark(Mark.Kind.TASK_FAILED, failed.task(), wallMillis, number));
-        } else if (event instanceof GraphEvent.RetryScheduled retry) {
-            marks.add(new Mark(Mark.Kind.TRY_FAILED, retry.task(), wallMillis, number));
-            times.accept(wallMillis * 1000);
-        } else if (event instanceof GraphEvent.WorkerLost lost) {
-            marks.add(new Mark(Mark.Kind.WORKER_LOST, lost.worker(), wallMillis, number));
-        } else if (event instanceof GraphEvent.EpochStarted started && started.epoch() > 1) {
-            marks.add(new Mark(Mark.Kind.EPOCH_BEGAN, Math.toIntExact(started.epoch()), wallMillis, number));
+        switch (event) {
+            case GraphEvent.TasksCompleted completed -> add(completed.workers(), completed.completions(), number);
+            case GraphEvent.ResultsRecomputed recomputed -> add(recomputed.workers(), recomputed.completions(), number);
+            case GraphEvent.TaskFailed failed ->
+                marks.add(new Mark(Mark.Kind.TASK_FAILED, failed.task(), wallMillis, number));
+            case GraphEvent.RetryScheduled retry -> {
+                marks.add(new Mark(Mark.Kind.TRY_FAILED, retry.task(), wallMillis, number));
+                times.accept(wallMillis * 1000);
+            }
+            case GraphEvent.WorkerLost(var worker, var _, var _) ->
+                marks.add(new Mark(Mark.Kind.WORKER_LOST, worker, wallMillis, number));
+            case GraphEvent.EpochStarted(var epoch, var _, var _)
+            when epoch > 1 -> marks.add(new Mark(Mark.Kind.EPOCH_BEGAN, Math.toIntExact(epoch), wallMillis, number));
+            case GraphEvent.EpochStarted _,
+                    GraphEvent.EventsLost _,
+                    GraphEvent.TimelineEntered _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.ResultsMissing _,
+                    GraphEvent.ResultsAdopted _,
+                    GraphEvent.WorkerSeen _,
+                    GraphEvent.WorkerAdopted _,
+                    GraphEvent.ExecutingDied _,
+                    GraphEvent.WorkerLeaving _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

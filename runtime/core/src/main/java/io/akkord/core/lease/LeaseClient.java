@@ -124,16 +124,18 @@ public final class LeaseClient {
 
     /** Returns false if the message is not one of a coordinator. */
     public boolean receive(LeaseReply reply) {
-        if (reply instanceof LeaseReply.Alive alive) {
-            holder.leaseConfirmed(alive.registration(), alive.sentNanos(), alive.leaseNanos());
-            answered(alive.coordinator());
-        } else if (reply instanceof LeaseReply.Registered registered) {
-            registered(registered.coordinator(), registered.registration());
-            answered(registered.coordinator());
-        } else if (reply instanceof LeaseReply.Expired expired) {
-            expired(expired.coordinator());
-        } else if (reply instanceof LeaseReply.Leave) {
-            holder.askedToLeave();
+        switch (reply) {
+            case LeaseReply.Alive(var coordinator, var registration, var sentNanos, var leaseNanos) -> {
+                holder.leaseConfirmed(registration, sentNanos, leaseNanos);
+                answered(coordinator);
+            }
+            case LeaseReply.Registered registered -> {
+                registered(registered.coordinator(), registered.registration());
+                answered(registered.coordinator());
+            }
+            case LeaseReply.Expired expired -> expired(expired.coordinator());
+            case LeaseReply.Leave _ -> holder.askedToLeave();
+            case LeaseReply.Local _ -> {}
         }
         return !(reply instanceof LeaseReply.Local);
     }

@@ -91,23 +91,19 @@ public final class WorkerRegistry {
 
     /** Returns false for a local message, which is left to the caller. */
     public boolean receive(DirectoryCommand command) {
-        if (command instanceof DirectoryCommand.Heartbeat beat) {
-            heartbeat(beat, beat.replyTo());
-        } else if (command instanceof DirectoryCommand.Register request) {
-            register(request);
-        } else if (command instanceof DirectoryCommand.Announce announce) {
-            announce(announce);
-        } else if (command instanceof DirectoryCommand.Stuck report) {
-            publishIf(leases.isValid(report.workerId(), report.registration())
-                    && stuck.told(report.workerId(), report.bodies()));
-        } else if (command instanceof DirectoryCommand.Occupied report) {
-            loads.reported(report.workerId(), report.registration(), report.load());
-        } else if (command instanceof DirectoryCommand.AskToLeave ask) {
-            ask.replyTo().tell(leaveRequests.ask(ask.node(), leases.workers()));
-        } else if (command instanceof DirectoryCommand.Leave leave) {
-            leases.leave(leave.workerId()).ifPresent(this::left);
-        } else if (command instanceof DirectoryCommand.FoundDead found) {
-            publishIf(deaths.told(found.deaths()));
+        switch (command) {
+            case DirectoryCommand.Heartbeat beat -> heartbeat(beat, beat.replyTo());
+            case DirectoryCommand.Register request -> register(request);
+            case DirectoryCommand.Announce announce -> announce(announce);
+            case DirectoryCommand.Stuck(var workerId, var registration, var bodies) ->
+                publishIf(leases.isValid(workerId, registration) && stuck.told(workerId, bodies));
+            case DirectoryCommand.Occupied(var workerId, var registration, var load) ->
+                loads.reported(workerId, registration, load);
+            case DirectoryCommand.AskToLeave(var node, var replyTo) ->
+                replyTo.tell(leaveRequests.ask(node, leases.workers()));
+            case DirectoryCommand.Leave(var workerId) -> leases.leave(workerId).ifPresent(this::left);
+            case DirectoryCommand.FoundDead found -> publishIf(deaths.told(found.deaths()));
+            case DirectoryCommand.Local _ -> {}
         }
         return !(command instanceof DirectoryCommand.Local);
     }

@@ -103,19 +103,19 @@ public final class LinkEnd<O, I> {
 
     @SuppressWarnings("unchecked")
     private void assemble(Payload payload, List<I> messages) {
-        if (payload instanceof Payload.Whole whole) {
-            messages.add((I) whole.message());
-        } else if (payload instanceof Payload.Several several) {
-            messages.addAll((List<I>) several.messages());
-        } else if (payload instanceof Payload.Piece piece) {
-            if (!piece.more() && partial.size() == 0) {
-                decode(piece.bytes(), messages);
-                return;
-            }
-            partial.writeBytes(piece.bytes());
-            if (!piece.more()) {
-                decode(partial.toByteArray(), messages);
-                partial.reset();
+        switch (payload) {
+            case Payload.Whole(var message) -> messages.add((I) message);
+            case Payload.Several several -> messages.addAll((List<I>) several.messages());
+            case Payload.Piece(var bytes, var more) -> {
+                if (!more && partial.size() == 0) {
+                    decode(bytes, messages);
+                    return;
+                }
+                partial.writeBytes(bytes);
+                if (!more) {
+                    decode(partial.toByteArray(), messages);
+                    partial.reset();
+                }
             }
         }
     }

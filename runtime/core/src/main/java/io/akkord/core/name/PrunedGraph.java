@@ -24,27 +24,46 @@ public final class PrunedGraph {
 
     /** @param command a command of a client */
     public ClientReply answer(NameRecord name, GraphCommand command) {
-        if (command instanceof GraphCommand.SubmitPart part && part.sequence() == 0) {
-            return new ClientReply.PartTaken(take(part.index(), part.bytes()));
-        } else if (command instanceof GraphCommand.SubmitGraph submit) {
-            return submit(name, submit);
-        } else if (command instanceof GraphCommand.GetStatus || command instanceof GraphCommand.WatchGraph) {
-            return new ClientReply.Status(name.status());
-        } else if (command instanceof GraphCommand.CancelGraph
-                || command instanceof GraphCommand.RequestCancel
-                || command instanceof GraphCommand.SealGraph) {
-            return new ClientReply.Accepted(name.status());
-        } else if (command instanceof GraphCommand.GetListing || command instanceof GraphCommand.SignalWithStart) {
-            return new ClientReply.Deleted();
-        } else if (command instanceof GraphCommand.DescribeGraph) {
-            return new ClientReply.Described(new GraphSummary(
-                    name.status(), Condition.NONE, name.provenance(), 0, name.endedMillis(), "", List.of()));
-        } else if (command instanceof GraphCommand.GetOutputs get) {
-            return outputs(name, get.from());
-        } else if (command instanceof GraphCommand.GetResult get) {
-            return result(name, get.key());
-        }
-        return new ClientReply.Refused(name.explainPruned("its tasks"));
+        return switch (command) {
+            case GraphCommand.SubmitPart(var sequence, var index, var bytes, var _)
+            when sequence == 0 -> new ClientReply.PartTaken(take(index, bytes));
+            case GraphCommand.SubmitGraph submit -> submit(name, submit);
+            case GraphCommand.GetStatus _, GraphCommand.WatchGraph _ -> new ClientReply.Status(name.status());
+            case GraphCommand.CancelGraph _, GraphCommand.RequestCancel _, GraphCommand.SealGraph _ ->
+                new ClientReply.Accepted(name.status());
+            case GraphCommand.GetListing _, GraphCommand.SignalWithStart _ -> new ClientReply.Deleted();
+            case GraphCommand.DescribeGraph _ ->
+                new ClientReply.Described(new GraphSummary(
+                        name.status(), Condition.NONE, name.provenance(), 0, name.endedMillis(), "", List.of()));
+            case GraphCommand.GetOutputs(var from, var _) -> outputs(name, from);
+            case GraphCommand.GetResult(var key, var _) -> result(name, key);
+            case GraphCommand.SubmitPart _,
+                    GraphCommand.ExtendGraph _,
+                    GraphCommand.PreviewReset _,
+                    GraphCommand.GetExposed _,
+                    GraphCommand.ExplainTask _,
+                    GraphCommand.GetTasks _,
+                    GraphCommand.GetPending _,
+                    GraphCommand.NameTasks _,
+                    GraphCommand.GetProgram _,
+                    GraphCommand.AcceptCode _,
+                    GraphCommand.ResolveDivergence _,
+                    GraphCommand.RetryGraph _,
+                    GraphCommand.ResetWorkflow _,
+                    GraphCommand.ReplaceCode _,
+                    GraphCommand.PauseGraph _,
+                    GraphCommand.UnpauseGraph _,
+                    GraphCommand.RetryNow _,
+                    GraphCommand.DeclareLost _,
+                    GraphCommand.ReassignGraph _,
+                    GraphCommand.WorkerFrame _,
+                    GraphCommand.WakeGraph _,
+                    GraphCommand.PruneGraph _,
+                    GraphCommand.OfTask _,
+                    GraphCommand.OfWait _,
+                    GraphCommand.OfSchedule _,
+                    GraphCommand.Local _ -> new ClientReply.Refused(name.explainPruned("its tasks"));
+        };
     }
 
     /** Returns the index of the part that is wanted next. */

@@ -25,15 +25,25 @@ public record OutboxDelivery(Outcome outcome, String problem) {
 
     /** Judges the reply to the last part of a request. */
     public static OutboxDelivery of(ClientReply reply) {
-        if (reply instanceof ClientReply.Accepted accepted) {
-            return accepted.status().epoch() == 0
-                    ? new OutboxDelivery(Outcome.REFUSED, "there is no graph with this name")
-                    : new OutboxDelivery(Outcome.DELIVERED, "");
-        }
-        if (reply instanceof ClientReply.Refused refused) {
-            boolean mayPass = refused.attributes().get(AttributeKeys.TEMPORARY).orElse(false)
-                    || refused.attributes().get(AttributeKeys.MIXED_PARTS).orElse(false);
-            return new OutboxDelivery(mayPass ? Outcome.POSTPONED : Outcome.REFUSED, refused.message());
+        switch (reply) {
+            case ClientReply.Accepted(var status) -> {
+                return status.epoch() == 0
+                        ? new OutboxDelivery(Outcome.REFUSED, "there is no graph with this name")
+                        : new OutboxDelivery(Outcome.DELIVERED, "");
+            }
+            case ClientReply.Refused(var message, var attributes) -> {
+                boolean mayPass = attributes.get(AttributeKeys.TEMPORARY).orElse(false)
+                        || attributes.get(AttributeKeys.MIXED_PARTS).orElse(false);
+                return new OutboxDelivery(mayPass ? Outcome.POSTPONED : Outcome.REFUSED, message);
+            }
+            case ClientReply.PartTaken _,
+                    ClientReply.Status _,
+                    ClientReply.Deleted _,
+                    ClientReply.Damaged _,
+                    ClientReply.OfResult _,
+                    ClientReply.Report _,
+                    ClientReply.OfCluster _,
+                    ClientReply.OfOutbox _ -> {}
         }
         return reply instanceof ClientReply.Damaged damaged
                 ? new OutboxDelivery(Outcome.POSTPONED, damaged.message())
@@ -42,10 +52,23 @@ public record OutboxDelivery(Outcome outcome, String problem) {
 
     /** Whether a graph would give this reply while its start is still in the outbox. */
     public static boolean mayPrecedeStart(ClientReply reply) {
-        return reply instanceof ClientReply.ResultMissing
-                || (reply instanceof ClientReply.Status known && known.status().epoch() == 0)
-                || (reply instanceof ClientReply.Accepted accepted
-                        && accepted.status().epoch() == 0);
+        return switch (reply) {
+            case ClientReply.ResultMissing _ -> true;
+            case ClientReply.Status(var status) -> status.epoch() == 0;
+            case ClientReply.Accepted(var status) -> status.epoch() == 0;
+            case ClientReply.ResultInline _,
+                    ClientReply.ResultAt _,
+                    ClientReply.ResultStored _,
+                    ClientReply.ResultFailed _,
+                    ClientReply.ResultCancelled _,
+                    ClientReply.PartTaken _,
+                    ClientReply.Refused _,
+                    ClientReply.Deleted _,
+                    ClientReply.Damaged _,
+                    ClientReply.Report _,
+                    ClientReply.OfCluster _,
+                    ClientReply.OfOutbox _ -> false;
+        };
     }
 
     /** Returns the pause before the next look for a commit or a delivery that has been expected for so long. */

@@ -80,12 +80,17 @@ public final class DryRun {
         scheduler.received(worker, message);
         Optional<ToWorker.Answer> found = Optional.empty();
         for (Instruction instruction : scheduler.decide(0, wallMillis).instructions()) {
-            if (instruction instanceof Instruction.Warn warn) {
-                warning = warn.text();
-            } else if (instruction instanceof Instruction.Send send
-                    && send.message() instanceof ToWorker.Answer answer
-                    && answer.call().equals(call)) {
-                found = Optional.of(answer);
+            switch (instruction) {
+                case Instruction.Warn(var text) -> warning = text;
+                case Instruction.Send send
+                when send.message() instanceof ToWorker.Answer answer
+                        && answer.call().equals(call) -> found = Optional.of(answer);
+                case Instruction.OpenLink _,
+                        Instruction.CloseLink _,
+                        Instruction.Send _,
+                        Instruction.Supply _,
+                        Instruction.TakeResult _,
+                        Instruction.SubmitRun _ -> {}
             }
         }
         return found;

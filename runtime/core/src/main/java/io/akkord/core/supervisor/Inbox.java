@@ -84,67 +84,82 @@ final class Inbox {
     }
 
     private void take(WorkerSession session, ToSupervisor message, long nowNanos, long wallMillis) {
-        if (message instanceof ToSupervisor.Completed completed) {
-            balancer.neighbours().served(session.worker);
-            balancer.failing().completed(session, completed.completions(), nowNanos);
-            reports.completed(session.worker, completed.completions());
-        } else if (message instanceof ToSupervisor.Failed failed) {
-            balancer.failing().failed(session, failed, nowNanos);
-            reports.failed(session.worker, failed, wallMillis);
-        } else if (message instanceof ToSupervisor.Executing executing) {
-            session.executing = ExecutingTasks.of(executing, nowNanos);
-        } else if (message instanceof ToSupervisor.AwaitsStore waits) {
-            session.storeWait = waits.reason();
-        } else if (message instanceof ToSupervisor.HeldBack held) {
-            session.heldBack = held;
-        } else if (message instanceof ToSupervisor.OperationsChanged changed) {
-            changedCode.reported(session, changed);
-        } else if (message instanceof ToSupervisor.Candidates candidates) {
-            changedCode.reported(session, candidates.operation(), candidates.lambdas());
-        } else if (message instanceof ToSupervisor.Unreachable unreachable) {
-            links.reported(session, unreachable);
-        } else if (message instanceof ToSupervisor.WantFromJournal wanted) {
-            recorder.instruct(new Instruction.Supply(session.worker, wanted.tasks()));
-        } else {
-            reports.close();
-            takeMoves(session, message, nowNanos, wallMillis);
+        switch (message) {
+            case ToSupervisor.Completed(var completions) -> {
+                balancer.neighbours().served(session.worker);
+                balancer.failing().completed(session, completions, nowNanos);
+                reports.completed(session.worker, completions);
+            }
+            case ToSupervisor.Failed failed -> {
+                balancer.failing().failed(session, failed, nowNanos);
+                reports.failed(session.worker, failed, wallMillis);
+            }
+            case ToSupervisor.Executing executing -> session.executing = ExecutingTasks.of(executing, nowNanos);
+            case ToSupervisor.AwaitsStore(var reason) -> session.storeWait = reason;
+            case ToSupervisor.HeldBack held -> session.heldBack = held;
+            case ToSupervisor.OperationsChanged changed -> changedCode.reported(session, changed);
+            case ToSupervisor.Candidates(var operation, var lambdas) ->
+                changedCode.reported(session, operation, lambdas);
+            case ToSupervisor.Unreachable unreachable -> links.reported(session, unreachable);
+            case ToSupervisor.WantFromJournal(var tasks) ->
+                recorder.instruct(new Instruction.Supply(session.worker, tasks));
+            case ToSupervisor.Inventory _,
+                    ToSupervisor.InputsUnavailable _,
+                    ToSupervisor.Retracted _,
+                    ToSupervisor.Kept _,
+                    ToSupervisor.Refused _,
+                    ToSupervisor.Called _,
+                    ToSupervisor.Submitted _,
+                    ToSupervisor.Withdrawn _,
+                    ToSupervisor.Limited _,
+                    ToSupervisor.Diverged _,
+                    ToSupervisor.RetryWanted _,
+                    ToSupervisor.Exposed _,
+                    ToSupervisor.Backlog _,
+                    ToSupervisor.Yielded _ -> {
+                reports.close();
+                takeMoves(session, message, nowNanos, wallMillis);
+            }
         }
     }
 
     private void takeMoves(WorkerSession session, ToSupervisor message, long nowNanos, long wallMillis) {
-        if (message instanceof ToSupervisor.Inventory inventory) {
-            if (!session.adopted) {
-                adoption.inventory(session, inventory);
-                recorder.adopted(session);
+        switch (message) {
+            case ToSupervisor.Inventory inventory -> {
+                if (!session.adopted) {
+                    adoption.inventory(session, inventory);
+                    recorder.adopted(session);
+                }
             }
-        } else if (message instanceof ToSupervisor.InputsUnavailable unavailable) {
-            adoption.unavailable(session.worker, unavailable, nowNanos);
-        } else if (message instanceof ToSupervisor.Called called) {
-            calls.called(session, called, nowNanos);
-        } else if (message instanceof ToSupervisor.Submitted submitted) {
-            calls.submitted(session, submitted.called());
-        } else if (message instanceof ToSupervisor.Withdrawn withdrawn) {
-            calls.withdrawn(session, withdrawn.called());
-        } else if (message instanceof ToSupervisor.Limited limited) {
-            calls.limited(session, limited, wallMillis);
-        } else if (message instanceof ToSupervisor.Diverged diverged) {
-            calls.diverged(session, diverged);
-        } else if (message instanceof ToSupervisor.Exposed exposed) {
-            calls.exposed(session, exposed);
-        } else if (message instanceof ToSupervisor.RetryWanted retry) {
-            balancer.failing().failed(session, retry.failed(), nowNanos);
-            retries.wanted(session.worker, retry.failed(), wallMillis);
-        } else if (message instanceof ToSupervisor.Kept kept) {
-            leaving.kept(session, kept);
-        } else if (message instanceof ToSupervisor.Retracted retracted) {
-            stealing.retracted(session, retracted);
-        } else if (message instanceof ToSupervisor.Backlog backlog) {
-            balancer.reported(session, backlog, nowNanos);
-        } else if (message instanceof ToSupervisor.Yielded yielded) {
-            int[] tasks = stealing.takeBack(session.worker, yielded.tasks(), yielded.attempts());
-            balancer.yielded(session, yielded.request(), tasks, nowNanos);
-        } else if (message instanceof ToSupervisor.Refused refused) {
-            stealing.takeBack(session.worker, refused.tasks(), refused.attempts());
+            case ToSupervisor.InputsUnavailable unavailable ->
+                adoption.unavailable(session.worker, unavailable, nowNanos);
+            case ToSupervisor.Called called -> calls.called(session, called, nowNanos);
+            case ToSupervisor.Submitted(var called) -> calls.submitted(session, called);
+            case ToSupervisor.Withdrawn(var called) -> calls.withdrawn(session, called);
+            case ToSupervisor.Limited limited -> calls.limited(session, limited, wallMillis);
+            case ToSupervisor.Diverged diverged -> calls.diverged(session, diverged);
+            case ToSupervisor.Exposed exposed -> calls.exposed(session, exposed);
+            case ToSupervisor.RetryWanted(var failed) -> {
+                balancer.failing().failed(session, failed, nowNanos);
+                retries.wanted(session.worker, failed, wallMillis);
+            }
+            case ToSupervisor.Kept kept -> leaving.kept(session, kept);
+            case ToSupervisor.Retracted retracted -> stealing.retracted(session, retracted);
+            case ToSupervisor.Backlog backlog -> balancer.reported(session, backlog, nowNanos);
+            case ToSupervisor.Yielded yielded -> {
+                int[] tasks = stealing.takeBack(session.worker, yielded.tasks(), yielded.attempts());
+                balancer.yielded(session, yielded.request(), tasks, nowNanos);
+            }
+            case ToSupervisor.Refused(var tasks, var attempts) -> stealing.takeBack(session.worker, tasks, attempts);
+            case ToSupervisor.Executing _,
+                    ToSupervisor.Completed _,
+                    ToSupervisor.Failed _,
+                    ToSupervisor.WantFromJournal _,
+                    ToSupervisor.OperationsChanged _,
+                    ToSupervisor.Unreachable _,
+                    ToSupervisor.HeldBack _,
+                    ToSupervisor.AwaitsStore _,
+                    ToSupervisor.Candidates _ -> {}
         }
     }
 }

@@ -92,13 +92,35 @@ public final class RunAhead {
 
     /** Later dispatches are always committed, so that a task which ends its process can be blamed for that. */
     private static boolean isOpening(GraphEvent event) {
-        return event instanceof GraphEvent.EpochStarted
-                || event instanceof GraphEvent.GraphPart
-                || event instanceof GraphEvent.GraphSubmitted
-                || event instanceof GraphEvent.TimelineEntered
-                || event instanceof GraphEvent.WorkerSeen
-                || event instanceof GraphEvent.WorkerAdopted
-                || event instanceof GraphEvent.TasksDispatched;
+        return switch (event) {
+            case GraphEvent.EpochStarted _,
+                    GraphEvent.GraphPart _,
+                    GraphEvent.GraphSubmitted _,
+                    GraphEvent.TimelineEntered _,
+                    GraphEvent.WorkerSeen _,
+                    GraphEvent.WorkerAdopted _,
+                    GraphEvent.TasksDispatched _ -> true;
+            case GraphEvent.EventsLost _,
+                    GraphEvent.GraphExtended _,
+                    GraphEvent.GraphSealed _,
+                    GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksCompleted _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.WorkerLost _,
+                    GraphEvent.ExecutingDied _,
+                    GraphEvent.WorkerLeaving _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> false;
+        };
     }
 
     /**
@@ -124,16 +146,37 @@ public final class RunAhead {
     }
 
     private boolean maySend(ToWorker message, boolean isNew) {
-        if (message instanceof ToWorker.Answer answer) {
-            return answer.failure().isEmpty()
-                    && answer.result() >= 0
-                    && !Markers.isAction(state.graph().operation(answer.result()))
-                    && include(answer.call().task());
-        }
-        return (isNew && !(message instanceof ToWorker.MayLeave))
-                || message instanceof ToWorker.Recorded
-                || message instanceof ToWorker.Release
-                || message instanceof ToWorker.RemainingWork;
+        return switch (message) {
+            case ToWorker.Answer answer ->
+                answer.failure().isEmpty()
+                        && answer.result() >= 0
+                        && !Markers.isAction(state.graph().operation(answer.result()))
+                        && include(answer.call().task());
+            case ToWorker.Recorded _, ToWorker.Release _, ToWorker.RemainingWork _ -> true;
+            case ToWorker.MayLeave _ -> false;
+            case ToWorker.OpenGraph _,
+                    ToWorker.DefineOperations _,
+                    ToWorker.DefineOptions _,
+                    ToWorker.DefineWorkers _,
+                    ToWorker.Dispatch _,
+                    ToWorker.MoveInputs _,
+                    ToWorker.SupplyInputs _,
+                    ToWorker.Cancel _,
+                    ToWorker.Retract _,
+                    ToWorker.HandBack _,
+                    ToWorker.KeepResults _,
+                    ToWorker.CloseGraph _,
+                    ToWorker.EarlierTries _,
+                    ToWorker.Recall _,
+                    ToWorker.DefineExchange _,
+                    ToWorker.ForgetExchange _,
+                    ToWorker.FetchInputs _,
+                    ToWorker.Unwanted _,
+                    ToWorker.Yield _,
+                    ToWorker.ReportRetries _,
+                    ToWorker.OpenBranch _,
+                    ToWorker.RecordedDigests _ -> isNew;
+        };
     }
 
     /** The worker passes pure results on by itself, so the readers of a continuing task continue too. */

@@ -22,25 +22,42 @@ final class GraphTables {
     }
 
     void received(WorkerGraph graph, ToWorker message) {
-        if (message instanceof ToWorker.DefineOperations define) {
-            defineOperations(graph, define);
-        } else if (message instanceof ToWorker.DefineOptions define) {
-            graph.options
-                    .subList(Math.min(define.first(), graph.options.size()), graph.options.size())
-                    .clear();
-            graph.options.addAll(define.options());
-        } else if (message instanceof ToWorker.DefineWorkers define) {
-            port.knowPeers(define.workers());
-            sources.defineWorkers(graph, define.workers());
-
-        } else if (message instanceof ToWorker.ReportRetries) {
-            graph.reportsRetries = true;
-        } else if (message instanceof ToWorker.EarlierTries earlier) {
-            graph.earlierTries.put(earlier.task(), earlier);
-        } else if (message instanceof ToWorker.DefineExchange define) {
-            graph.exchanges.put(define.exchange(), define);
-        } else if (message instanceof ToWorker.ForgetExchange forget) {
-            graph.exchanges.remove(forget.exchange());
+        switch (message) {
+            case ToWorker.DefineOperations define -> defineOperations(graph, define);
+            case ToWorker.DefineOptions(var first, var options) -> {
+                graph.options
+                        .subList(Math.min(first, graph.options.size()), graph.options.size())
+                        .clear();
+                graph.options.addAll(options);
+            }
+            case ToWorker.DefineWorkers(var workers) -> {
+                port.knowPeers(workers);
+                sources.defineWorkers(graph, workers);
+            }
+            case ToWorker.ReportRetries _ -> graph.reportsRetries = true;
+            case ToWorker.EarlierTries earlier -> graph.earlierTries.put(earlier.task(), earlier);
+            case ToWorker.DefineExchange define -> graph.exchanges.put(define.exchange(), define);
+            case ToWorker.ForgetExchange(var exchange) -> graph.exchanges.remove(exchange);
+            case ToWorker.OpenGraph _,
+                    ToWorker.Dispatch _,
+                    ToWorker.MoveInputs _,
+                    ToWorker.SupplyInputs _,
+                    ToWorker.Release _,
+                    ToWorker.Cancel _,
+                    ToWorker.Retract _,
+                    ToWorker.HandBack _,
+                    ToWorker.KeepResults _,
+                    ToWorker.MayLeave _,
+                    ToWorker.RemainingWork _,
+                    ToWorker.Recorded _,
+                    ToWorker.CloseGraph _,
+                    ToWorker.Answer _,
+                    ToWorker.Recall _,
+                    ToWorker.FetchInputs _,
+                    ToWorker.Unwanted _,
+                    ToWorker.Yield _,
+                    ToWorker.OpenBranch _,
+                    ToWorker.RecordedDigests _ -> {}
         }
     }
 

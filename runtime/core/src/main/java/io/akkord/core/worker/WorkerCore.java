@@ -91,56 +91,76 @@ public final class WorkerCore {
     public void received(String graphId, ToWorker message) {
         settle();
         WorkerGraph graph = graphs.get(graphId);
-        if (message instanceof ToWorker.OpenGraph open) {
-            open(graphId, open, 0, TokenMarks.NONE);
-        } else if (message instanceof ToWorker.OpenBranch branch) {
-            open(graphId, branch.open(), branch.branch(), branch.marks());
-        } else if (graph != null) {
-            graph.markDirty();
-            received(graph, message);
+        switch (message) {
+            case ToWorker.OpenGraph open -> open(graphId, open, 0, TokenMarks.NONE);
+            case ToWorker.OpenBranch(var open, var branch, var marks) -> open(graphId, open, branch, marks);
+            case ToWorker.DefineOperations _,
+                    ToWorker.DefineOptions _,
+                    ToWorker.DefineWorkers _,
+                    ToWorker.Dispatch _,
+                    ToWorker.MoveInputs _,
+                    ToWorker.SupplyInputs _,
+                    ToWorker.Release _,
+                    ToWorker.Cancel _,
+                    ToWorker.Retract _,
+                    ToWorker.HandBack _,
+                    ToWorker.KeepResults _,
+                    ToWorker.MayLeave _,
+                    ToWorker.RemainingWork _,
+                    ToWorker.Recorded _,
+                    ToWorker.CloseGraph _,
+                    ToWorker.Answer _,
+                    ToWorker.EarlierTries _,
+                    ToWorker.Recall _,
+                    ToWorker.DefineExchange _,
+                    ToWorker.ForgetExchange _,
+                    ToWorker.FetchInputs _,
+                    ToWorker.Unwanted _,
+                    ToWorker.Yield _,
+                    ToWorker.ReportRetries _,
+                    ToWorker.RecordedDigests _ -> {
+                if (graph != null) {
+                    graph.markDirty();
+                    received(graph, message);
+                }
+            }
         }
     }
 
     private void received(WorkerGraph graph, ToWorker message) {
-        if (message instanceof ToWorker.Dispatch dispatch) {
-            attempts.dispatched(graph, dispatch);
-        } else if (message instanceof ToWorker.Recorded recorded) {
-            bodyEnds.recorded(graph, recorded.tasks());
-        } else if (message instanceof ToWorker.Release release) {
-            inputs.release(graph, release);
-        } else if (message instanceof ToWorker.MoveInputs moves) {
-            sources.move(graph, moves.inputs(), moves.sources(), false);
-        } else if (message instanceof ToWorker.FetchInputs fetch) {
-            sources.move(graph, fetch.inputs(), fetch.sources(), true);
-        } else if (message instanceof ToWorker.SupplyInputs supply) {
-            inputs.supply(graph, supply.tasks(), supply.lengths(), supply.values());
-        } else if (message instanceof ToWorker.Answer answer) {
-            waiting.answered(graph, answer);
-        } else if (message instanceof ToWorker.Cancel cancel) {
-            attempts.cancelled(graph, cancel.tasks());
-        } else if (message instanceof ToWorker.Unwanted unwanted) {
-            Optional.ofNullable(graph.find(unwanted.task()))
-                    .map(local -> local.row)
-                    .ifPresent(row -> row.isUnwanted = true);
-        } else if (message instanceof ToWorker.Retract retract) {
-            givingBack.retract(graph, retract.most());
-        } else if (message instanceof ToWorker.Yield request) {
-            givingBack.yieldTasks(graph, request);
-        } else if (message instanceof ToWorker.HandBack) {
-            givingBack.handBack(graph);
-        } else if (message instanceof ToWorker.Recall) {
-            givingBack.recall(graph);
-        } else if (message instanceof ToWorker.KeepResults wanted) {
-            keeping.keep(graph, wanted);
-        } else if (message instanceof ToWorker.MayLeave) {
-            graph.mayLeave = true;
-        } else if (message instanceof ToWorker.RemainingWork remaining) {
-            graph.ready.remainingMicros = remaining.micros();
-            graph.readySteps.remainingMicros = remaining.micros();
-        } else if (message instanceof ToWorker.CloseGraph) {
-            close(graph);
-        } else {
-            tables.received(graph, message);
+        switch (message) {
+            case ToWorker.Dispatch dispatch -> attempts.dispatched(graph, dispatch);
+            case ToWorker.Recorded(var tasks) -> bodyEnds.recorded(graph, tasks);
+            case ToWorker.Release release -> inputs.release(graph, release);
+            case ToWorker.MoveInputs moves -> sources.move(graph, moves.inputs(), moves.sources(), false);
+            case ToWorker.FetchInputs fetch -> sources.move(graph, fetch.inputs(), fetch.sources(), true);
+            case ToWorker.SupplyInputs(var tasks, var lengths, var values) ->
+                inputs.supply(graph, tasks, lengths, values);
+            case ToWorker.Answer answer -> waiting.answered(graph, answer);
+            case ToWorker.Cancel(var tasks) -> attempts.cancelled(graph, tasks);
+            case ToWorker.Unwanted(var task) ->
+                Optional.ofNullable(graph.find(task)).map(local -> local.row).ifPresent(row -> row.isUnwanted = true);
+            case ToWorker.Retract(var most) -> givingBack.retract(graph, most);
+            case ToWorker.Yield request -> givingBack.yieldTasks(graph, request);
+            case ToWorker.HandBack _ -> givingBack.handBack(graph);
+            case ToWorker.Recall _ -> givingBack.recall(graph);
+            case ToWorker.KeepResults wanted -> keeping.keep(graph, wanted);
+            case ToWorker.MayLeave _ -> graph.mayLeave = true;
+            case ToWorker.RemainingWork(var micros) -> {
+                graph.ready.remainingMicros = micros;
+                graph.readySteps.remainingMicros = micros;
+            }
+            case ToWorker.CloseGraph _ -> close(graph);
+            case ToWorker.OpenGraph _,
+                    ToWorker.DefineOperations _,
+                    ToWorker.DefineOptions _,
+                    ToWorker.DefineWorkers _,
+                    ToWorker.EarlierTries _,
+                    ToWorker.DefineExchange _,
+                    ToWorker.ForgetExchange _,
+                    ToWorker.ReportRetries _,
+                    ToWorker.OpenBranch _,
+                    ToWorker.RecordedDigests _ -> tables.received(graph, message);
         }
     }
 
@@ -227,12 +247,10 @@ public final class WorkerCore {
             return;
         }
         graph.markDirty();
-        if (message instanceof ToPeer.Subscribe subscribe) {
-            subscriptions.add(graph, fromWorkerId, subscribe.tasks());
-        } else if (message instanceof ToPeer.Push push) {
-            inputs.supply(graph, push.tasks(), push.lengths(), push.values());
-        } else if (message instanceof ToPeer.Notice notice) {
-            sources.noticed(graph, notice.tasks(), fromWorkerId);
+        switch (message) {
+            case ToPeer.Subscribe(var _, var tasks) -> subscriptions.add(graph, fromWorkerId, tasks);
+            case ToPeer.Push(var _, var tasks, var lengths, var values) -> inputs.supply(graph, tasks, lengths, values);
+            case ToPeer.Notice(var _, var tasks, var _) -> sources.noticed(graph, tasks, fromWorkerId);
         }
     }
 

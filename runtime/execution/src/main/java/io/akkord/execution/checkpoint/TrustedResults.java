@@ -18,17 +18,46 @@ public final class TrustedResults {
 
     /** Takes a message of a graph's supervisor. */
     public void heard(String graph, ToWorker message) {
-        if (message instanceof ToWorker.OpenBranch open && open.branch() != 0) {
-            graphs.compute(
-                    graph,
-                    (id, known) -> known != null && known.id() == open.branch()
-                            ? known
-                            : new Branch(open.branch(), new ConcurrentHashMap<>()));
-        } else if (message instanceof ToWorker.RecordedDigests recorded) {
-            Branch branch = graphs.get(graph);
-            for (int i = 0; branch != null && i < recorded.tasks().length; i++) {
-                branch.digests().put(recorded.tasks()[i], recorded.digests()[i]);
+        switch (message) {
+            case ToWorker.OpenBranch(var _, var branch, var _)
+            when branch != 0 ->
+                graphs.compute(
+                        graph,
+                        (id, known) -> known != null && known.id() == branch
+                                ? known
+                                : new Branch(branch, new ConcurrentHashMap<>()));
+            case ToWorker.RecordedDigests(var tasks, var digests) -> {
+                Branch branch = graphs.get(graph);
+                for (int i = 0; branch != null && i < tasks.length; i++) {
+                    branch.digests().put(tasks[i], digests[i]);
+                }
             }
+            case ToWorker.OpenGraph _,
+                    ToWorker.DefineOperations _,
+                    ToWorker.DefineOptions _,
+                    ToWorker.DefineWorkers _,
+                    ToWorker.Dispatch _,
+                    ToWorker.MoveInputs _,
+                    ToWorker.SupplyInputs _,
+                    ToWorker.Release _,
+                    ToWorker.Cancel _,
+                    ToWorker.Retract _,
+                    ToWorker.HandBack _,
+                    ToWorker.KeepResults _,
+                    ToWorker.MayLeave _,
+                    ToWorker.RemainingWork _,
+                    ToWorker.Recorded _,
+                    ToWorker.CloseGraph _,
+                    ToWorker.Answer _,
+                    ToWorker.EarlierTries _,
+                    ToWorker.Recall _,
+                    ToWorker.DefineExchange _,
+                    ToWorker.ForgetExchange _,
+                    ToWorker.FetchInputs _,
+                    ToWorker.Unwanted _,
+                    ToWorker.Yield _,
+                    ToWorker.ReportRetries _,
+                    ToWorker.OpenBranch _ -> {}
         }
     }
 

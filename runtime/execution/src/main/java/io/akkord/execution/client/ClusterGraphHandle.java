@@ -214,12 +214,27 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
         CompletionStage<ClientReply> asked =
                 gateway.ask(id.value(), client -> new GraphCommand.GetExposed(name, client));
         return gateway.forUser(asked.thenApply(reply -> {
-            if (reply instanceof ClientReply.ResultInline value) {
-                return Optional.of(ExposedValues.cast(name, fetcher.decode(value), type));
-            }
-            if (reply instanceof ClientReply.Status status) {
-                known(status.status());
-                return Optional.empty();
+            switch (reply) {
+                case ClientReply.ResultInline value -> {
+                    return Optional.of(ExposedValues.cast(name, fetcher.decode(value), type));
+                }
+                case ClientReply.Status(var status) -> {
+                    known(status);
+                    return Optional.empty();
+                }
+                case ClientReply.ResultAt _,
+                        ClientReply.ResultStored _,
+                        ClientReply.ResultFailed _,
+                        ClientReply.ResultMissing _,
+                        ClientReply.ResultCancelled _,
+                        ClientReply.PartTaken _,
+                        ClientReply.Accepted _,
+                        ClientReply.Refused _,
+                        ClientReply.Deleted _,
+                        ClientReply.Damaged _,
+                        ClientReply.Report _,
+                        ClientReply.OfCluster _,
+                        ClientReply.OfOutbox _ -> {}
             }
             throw ResultFetcher.exception(reply);
         }));

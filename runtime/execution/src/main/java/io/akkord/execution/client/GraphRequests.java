@@ -92,10 +92,22 @@ public record GraphRequests(Session session, GatewayClient gateway, Submitter su
                 client -> new GraphCommand.SignalWithStart(id, name, tries.next(), bytes, tasks, hasStarted, client)));
         ClientReply reply = request.apply(false);
 
-        if (reply instanceof ClientReply.Deleted) {
-            deleteEnded(gateway, graph);
-        }
-        if (reply instanceof ClientReply.Deleted || reply instanceof ClientReply.Status) {
+        boolean isAbsent = switch (reply) {
+            case ClientReply.Deleted _ -> {
+                deleteEnded(gateway, graph);
+                yield true;
+            }
+            case ClientReply.Status _ -> true;
+            case ClientReply.PartTaken _,
+                    ClientReply.Accepted _,
+                    ClientReply.Refused _,
+                    ClientReply.Damaged _,
+                    ClientReply.OfResult _,
+                    ClientReply.Report _,
+                    ClientReply.OfCluster _,
+                    ClientReply.OfOutbox _ -> false;
+        };
+        if (isAbsent) {
             startFirstRun(graph, workflow);
             reply = request.apply(true);
         }

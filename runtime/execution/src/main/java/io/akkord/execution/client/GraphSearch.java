@@ -64,13 +64,19 @@ public final class GraphSearch {
         return gateway.ask(id, GraphCommand.GetStatus::new)
                 .toCompletableFuture()
                 .thenApply(reply -> {
-                    if (reply instanceof ClientReply.Status known) {
-                        return Optional.of(known.status()).filter(status -> status.epoch() > 0);
-                    }
-                    if (reply instanceof ClientReply.Damaged damaged) {
-                        return Optional.of(damaged.asStatus(new GraphId(id)));
-                    }
-                    throw ResultFetcher.exception(reply);
+                    return switch (reply) {
+                        case ClientReply.Status known ->
+                            Optional.of(known.status()).filter(status -> status.epoch() > 0);
+                        case ClientReply.Damaged damaged -> Optional.of(damaged.asStatus(new GraphId(id)));
+                        case ClientReply.PartTaken _,
+                                ClientReply.Accepted _,
+                                ClientReply.Refused _,
+                                ClientReply.Deleted _,
+                                ClientReply.OfResult _,
+                                ClientReply.Report _,
+                                ClientReply.OfCluster _,
+                                ClientReply.OfOutbox _ -> throw ResultFetcher.exception(reply);
+                    };
                 });
     }
 }

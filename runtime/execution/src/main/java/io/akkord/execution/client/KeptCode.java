@@ -44,16 +44,36 @@ final class KeptCode {
     }
 
     private static void compare(ProgramCode own, ClientReply reply, GraphStatus accepted) {
-        if (reply instanceof ClientReply.Program stored
-                && stored.code().filter(code -> isOtherUpload(code, own)).isPresent()) {
-            Notice.give(
-                    "Graph " + accepted.id() + " exists already, and keeps the code and the shell variables that were"
-                            + " uploaded with it, although this program's differ. To run the new ones, use another"
-                            + " name, or call replaceCode on the graph's handle.");
-        } else if (reply instanceof ClientReply.Refused && accepted.state().isFinal()) {
-            Notice.give(
-                    "Graph " + accepted.id() + " has ended before, and does not run again. Its history was pruned, so"
-                            + " its code cannot be compared with this program's. If the code has changed, use another name.");
+        switch (reply) {
+            case ClientReply.Program stored
+            when stored.code().filter(code -> isOtherUpload(code, own)).isPresent() ->
+                Notice.give("Graph " + accepted.id()
+                        + " exists already, and keeps the code and the shell variables that were"
+                        + " uploaded with it, although this program's differ. To run the new ones, use another"
+                        + " name, or call replaceCode on the graph's handle.");
+            case ClientReply.Refused _
+            when accepted.state().isFinal() ->
+                Notice.give(
+                        "Graph " + accepted.id()
+                                + " has ended before, and does not run again. Its history was pruned, so"
+                                + " its code cannot be compared with this program's. If the code has changed, use another name.");
+            case ClientReply.Described _,
+                    ClientReply.Program _,
+                    ClientReply.Listed _,
+                    ClientReply.Outputs _,
+                    ClientReply.Explained _,
+                    ClientReply.TaskStates _,
+                    ClientReply.Pending _,
+                    ClientReply.TaskKeys _,
+                    ClientReply.PartTaken _,
+                    ClientReply.Accepted _,
+                    ClientReply.Refused _,
+                    ClientReply.Status _,
+                    ClientReply.Deleted _,
+                    ClientReply.Damaged _,
+                    ClientReply.OfResult _,
+                    ClientReply.OfCluster _,
+                    ClientReply.OfOutbox _ -> {}
         }
     }
 

@@ -98,23 +98,31 @@ public final class ResultFetcher {
     }
 
     private CompletionStage<@Nullable Object> value(GraphId id, ClientReply reply) {
-        if (reply instanceof ClientReply.ResultInline inline) {
-            return CompletableFuture.completedFuture(decode(inline));
-        }
-        if (reply instanceof ClientReply.ResultMissing missing) {
-            return explainMissing(id, missing.message());
-        }
-        if (reply instanceof ClientReply.ResultFailed failed) {
-            return CompletableFuture.failedFuture(new TaskFailedException(
-                    failed.key(),
-                    failed.node(),
-                    failed.attempt(),
-                    failed.inputs(),
-                    transfer.original(id, failed)
-                            .map(thrown -> Failures.asFromWorker(thrown, codec))
-                            .orElseGet(() -> Failures.toThrowable(failed.failure(), codec))));
-        }
-        return CompletableFuture.failedFuture(exception(reply));
+        return switch (reply) {
+            case ClientReply.ResultInline inline -> CompletableFuture.completedFuture(decode(inline));
+            case ClientReply.ResultMissing(var message) -> explainMissing(id, message);
+            case ClientReply.ResultFailed failed ->
+                CompletableFuture.failedFuture(new TaskFailedException(
+                        failed.key(),
+                        failed.node(),
+                        failed.attempt(),
+                        failed.inputs(),
+                        transfer.original(id, failed)
+                                .map(thrown -> Failures.asFromWorker(thrown, codec))
+                                .orElseGet(() -> Failures.toThrowable(failed.failure(), codec))));
+            case ClientReply.ResultAt _,
+                    ClientReply.ResultStored _,
+                    ClientReply.ResultCancelled _,
+                    ClientReply.PartTaken _,
+                    ClientReply.Accepted _,
+                    ClientReply.Refused _,
+                    ClientReply.Status _,
+                    ClientReply.Deleted _,
+                    ClientReply.Damaged _,
+                    ClientReply.Report _,
+                    ClientReply.OfCluster _,
+                    ClientReply.OfOutbox _ -> CompletableFuture.failedFuture(exception(reply));
+        };
     }
 
     @Nullable
@@ -152,16 +160,23 @@ public final class ResultFetcher {
 
     /** The exception that stands for a refusal. */
     public static AkkordException exception(ClientReply reply) {
-        if (reply instanceof ClientReply.Damaged damaged) {
-            return new GraphDamagedException(damaged.message());
-        }
-        if (reply instanceof ClientReply.ResultCancelled cancelled) {
-            return new TaskCancelledException(cancelled.message());
-        }
-        if (reply instanceof ClientReply.Refused refused) {
-            return RefusalException.rejection(refused.message(), refused.attributes());
-        }
-        return new AkkordException("unexpected answer: " + reply);
+        return switch (reply) {
+            case ClientReply.Damaged(var message) -> new GraphDamagedException(message);
+            case ClientReply.ResultCancelled(var message) -> new TaskCancelledException(message);
+            case ClientReply.Refused(var message, var attributes) -> RefusalException.rejection(message, attributes);
+            case ClientReply.ResultInline _,
+                    ClientReply.ResultAt _,
+                    ClientReply.ResultStored _,
+                    ClientReply.ResultFailed _,
+                    ClientReply.ResultMissing _,
+                    ClientReply.PartTaken _,
+                    ClientReply.Accepted _,
+                    ClientReply.Status _,
+                    ClientReply.Deleted _,
+                    ClientReply.Report _,
+                    ClientReply.OfCluster _,
+                    ClientReply.OfOutbox _ -> new AkkordException("unexpected answer: " + reply);
+        };
     }
 
     /** An entity may have begun a further run during the fetch, in which the number belongs to another task. */

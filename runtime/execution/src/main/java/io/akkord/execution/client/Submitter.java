@@ -115,29 +115,31 @@ final class Submitter {
                 .thenCompose(done ->
                         upload.graph().ask(client -> upload.closing().command(parts.get(before), client)))
                 .thenCompose(reply -> {
-                    if (reply instanceof ClientReply.PartTaken wanted) {
-                        return sendAgain(wanted.next(), tries, upload);
-                    }
-                    if (reply instanceof ClientReply.Refused refused
-                            && refused.attributes()
-                                    .get(AttributeKeys.MIXED_PARTS)
-                                    .orElse(false)
-                            && tries < MOST_TRIES) {
-                        return sendAgain(0, tries, upload);
-                    }
-                    if (reply instanceof ClientReply.Refused refused
-                            && refused.attributes()
-                                    .get(AttributeKeys.QUEUE_FULL)
-                                    .orElse(false)) {
-                        return afterRandomPause(
-                                QUEUE_PAUSE_MILLIS,
-                                () -> upload.waitsForRoom().getAsBoolean()
-                                        ? sendFrom(0, tries, upload)
-                                        : CompletableFuture.failedFuture(ResultFetcher.exception(reply)));
-                    }
-                    return reply instanceof ClientReply.Accepted accepted
-                            ? CompletableFuture.completedFuture(accepted.status())
-                            : CompletableFuture.failedFuture(ResultFetcher.exception(reply));
+                    return switch (reply) {
+                        case ClientReply.PartTaken(var next) -> sendAgain(next, tries, upload);
+                        case ClientReply.Refused(var _, var attributes)
+                        when attributes.get(AttributeKeys.MIXED_PARTS).orElse(false) && tries < MOST_TRIES ->
+                            sendAgain(0, tries, upload);
+                        case ClientReply.Refused(var _, var attributes)
+                        when attributes.get(AttributeKeys.QUEUE_FULL).orElse(false) ->
+                            afterRandomPause(
+                                    QUEUE_PAUSE_MILLIS,
+                                    () -> upload.waitsForRoom().getAsBoolean()
+                                            ? sendFrom(0, tries, upload)
+                                            : CompletableFuture.failedFuture(ResultFetcher.exception(reply)));
+                        case ClientReply.Accepted _,
+                                ClientReply.Refused _,
+                                ClientReply.Status _,
+                                ClientReply.Deleted _,
+                                ClientReply.Damaged _,
+                                ClientReply.OfResult _,
+                                ClientReply.Report _,
+                                ClientReply.OfCluster _,
+                                ClientReply.OfOutbox _ ->
+                            reply instanceof ClientReply.Accepted accepted
+                                    ? CompletableFuture.completedFuture(accepted.status())
+                                    : CompletableFuture.failedFuture(ResultFetcher.exception(reply));
+                    };
                 });
     }
 

@@ -65,9 +65,24 @@ final class InlineClient extends GatewayClient implements Gateways, ResultTransf
     }
 
     private static boolean givesWork(GraphCommand command) {
-        return command instanceof GraphCommand.SubmitGraph
-                || command instanceof GraphCommand.ExtendGraph
-                || command instanceof GraphCommand.SendSignal;
+        return switch (command) {
+            case GraphCommand.SubmitGraph _, GraphCommand.ExtendGraph _, GraphCommand.SendSignal _ -> true;
+            case GraphCommand.SubmitPart _,
+                    GraphCommand.SealGraph _,
+                    GraphCommand.SignalPart _,
+                    GraphCommand.GetStored _,
+                    GraphCommand.SignalWithStart _,
+                    GraphCommand.WorkerFrame _,
+                    GraphCommand.WakeGraph _,
+                    GraphCommand.PruneGraph _,
+                    GraphCommand.Subscription _,
+                    GraphCommand.Question _,
+                    GraphCommand.Report _,
+                    GraphCommand.Intervention _,
+                    GraphCommand.OfTask _,
+                    GraphCommand.OfSchedule _,
+                    GraphCommand.Local _ -> false;
+        };
     }
 
     @Override

@@ -99,12 +99,20 @@ final class InlineSupervisor implements SupervisorHost, WorkerAccess, Supervisor
 
     @Override
     public boolean intercepts(GraphCommand command) {
-        if (command instanceof SupervisorMessage.Expire) {
-            return id.isTransient() && state.isEnded() && cluster.handles.contains(id.value());
-        }
-        if (command instanceof GraphCommand.PruneGraph prune && (state.isEnded() || !state.isBegun())) {
-            prune(prune);
-            return true;
+        switch (command) {
+            case SupervisorMessage.Expire _ -> {
+                return id.isTransient() && state.isEnded() && cluster.handles.contains(id.value());
+            }
+            case GraphCommand.PruneGraph prune
+            when (state.isEnded() || !state.isBegun()) -> {
+                prune(prune);
+                return true;
+            }
+            case GraphCommand.WorkerFrame _,
+                    GraphCommand.WakeGraph _,
+                    GraphCommand.PruneGraph _,
+                    GraphCommand.OfClient _,
+                    GraphCommand.Local _ -> {}
         }
         Optional<ClientReply> reply =
                 state.isBegun() ? Optional.empty() : cluster.journal.answerIfPruned(id, command, process.wallMillis());

@@ -193,14 +193,42 @@ final class PointCounter implements ClusterListener {
         promises.committed(commit);
         for (GraphEvent event : commit.events()) {
             Wording.news(event).ifPresent(news -> story.add("graph " + commit.graph() + " " + news));
-            if (event instanceof GraphEvent.GraphCompleted || event instanceof GraphEvent.RunBegan) {
-                callsRecorded
-                        .keySet()
-                        .removeIf(task -> task.graph().equals(commit.graph().value()));
-            } else if (event instanceof GraphEvent.TasksCalled called) {
-                TaskId caller = new TaskId(commit.graph().value(), called.call().task());
-                callsRecorded.put(
-                        caller, Math.min(callsRecorded.getOrDefault(caller, 0) + 1, callsMade.getOrDefault(caller, 0)));
+            switch (event) {
+                case GraphEvent.GraphCompleted _, GraphEvent.RunBegan _ ->
+                    callsRecorded
+                            .keySet()
+                            .removeIf(task -> task.graph().equals(commit.graph().value()));
+                case GraphEvent.TasksCalled(var call, var _) -> {
+                    TaskId caller = new TaskId(commit.graph().value(), call.task());
+                    callsRecorded.put(
+                            caller,
+                            Math.min(callsRecorded.getOrDefault(caller, 0) + 1, callsMade.getOrDefault(caller, 0)));
+                }
+                case GraphEvent.CallLimited _,
+                        GraphEvent.CallSuspended _,
+                        GraphEvent.CallAbandoned _,
+                        GraphEvent.WorkflowReset _,
+                        GraphEvent.CallEquated _,
+                        GraphEvent.CallInterrupted _,
+                        GraphEvent.ValueExposed _,
+                        GraphEvent.GraphResumed _,
+                        GraphEvent.GraphCancelled _,
+                        GraphEvent.ResultsCarried _,
+                        GraphEvent.GraphRestated _,
+                        GraphEvent.RunRequested _,
+                        GraphEvent.RunInherited _,
+                        GraphEvent.GraphPruned _,
+                        GraphEvent.OfEpoch _,
+                        GraphEvent.OfSubmission _,
+                        GraphEvent.OfAttempt _,
+                        GraphEvent.OfIntervention _,
+                        GraphEvent.OfResult _,
+                        GraphEvent.OfWorker _,
+                        GraphEvent.OfChoice _,
+                        GraphEvent.OfWait _,
+                        GraphEvent.OfCode _,
+                        GraphEvent.OfControl _,
+                        GraphEvent.OfSchedule _ -> {}
             }
         }
         onProgress.run();

@@ -66,11 +66,33 @@ final class Promises {
                 // The graph has a further run, or the program has deleted it and uses its name again.
                 reasonsToRepeat++;
             }
-            if (event instanceof GraphEvent.TaskFailed
-                    || event instanceof GraphEvent.TaskCancelled
-                    || event instanceof GraphEvent.TimersSet
-                    || event instanceof GraphEvent.SignalTaken) {
-                reasonsToRepeat++;
+            switch (event) {
+                case GraphEvent.TaskFailed _,
+                        GraphEvent.TaskCancelled _,
+                        GraphEvent.TimersSet _,
+                        GraphEvent.SignalTaken _ -> reasonsToRepeat++;
+                case GraphEvent.RetryScheduled _,
+                        GraphEvent.TasksDispatched _,
+                        GraphEvent.TasksCompleted _,
+                        GraphEvent.TasksRetracted _,
+                        GraphEvent.EffectsRecalled _,
+                        GraphEvent.TasksRevived _,
+                        GraphEvent.RetriesExpedited _,
+                        GraphEvent.SignalReceived _,
+                        GraphEvent.TypedSignalReceived _,
+                        GraphEvent.SignalReturned _,
+                        GraphEvent.ResultTaken _,
+                        GraphEvent.OfEpoch _,
+                        GraphEvent.OfSubmission _,
+                        GraphEvent.OfResult _,
+                        GraphEvent.OfWorker _,
+                        GraphEvent.OfCall _,
+                        GraphEvent.OfChoice _,
+                        GraphEvent.OfCode _,
+                        GraphEvent.OfControl _,
+                        GraphEvent.OfEnd _,
+                        GraphEvent.OfSchedule _,
+                        GraphEvent.OfHistory _ -> {}
             }
             check(commit, event);
         }
@@ -78,22 +100,39 @@ final class Promises {
 
     private void check(ClusterListener.Commit commit, GraphEvent event) {
         String graph = commit.graph().value();
-        if (event instanceof GraphEvent.TasksCompleted completed) {
-            check(commit, completed.completions());
-        } else if (event instanceof GraphEvent.ResultsRecomputed again) {
-            check(commit, again.completions());
-        } else if (event instanceof GraphEvent.TaskFailed failed
-                && recorded(graph).impureResults.containsKey(failed.task())) {
-            broken.accept("the recorded success of " + Wording.task(commit.state(), failed.task())
-                    + " became a failure: " + failed.failure().message());
-        } else if (event instanceof GraphEvent.GraphResumed) {
-            recorded(graph).outcome = null;
-        } else if (event instanceof GraphEvent.GraphCompleted end) {
-            GraphStatus.State before = recorded(graph).outcome;
-            if (before != null && before != end.outcome()) {
-                broken.accept("graph " + graph + " ended as " + before + " and then as " + end.outcome());
+        switch (event) {
+            case GraphEvent.TasksCompleted(var _, var completions) -> check(commit, completions);
+            case GraphEvent.ResultsRecomputed(var _, var completions) -> check(commit, completions);
+            case GraphEvent.TaskFailed failed
+            when recorded(graph).impureResults.containsKey(failed.task()) ->
+                broken.accept("the recorded success of " + Wording.task(commit.state(), failed.task())
+                        + " became a failure: " + failed.failure().message());
+            case GraphEvent.GraphResumed _ -> recorded(graph).outcome = null;
+            case GraphEvent.GraphCompleted(var outcome, var _, var _) -> {
+                GraphStatus.State before = recorded(graph).outcome;
+                if (before != null && before != outcome) {
+                    broken.accept("graph " + graph + " ended as " + before + " and then as " + outcome);
+                }
+                recorded(graph).outcome = outcome;
             }
-            recorded(graph).outcome = end.outcome();
+            case GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.ResultsMissing _,
+                    GraphEvent.ResultsAdopted _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

@@ -88,33 +88,70 @@ final class Wording {
     }
 
     private static String event(ClusterListener.Commit commit, GraphEvent event) {
-        if (event instanceof GraphEvent.TasksCompleted completed) {
-            int task = completed.completions().tasks()[0];
-            return (isWait(commit, task) ? "" : "the result of ") + task(commit.state(), task);
-        }
-        if (event instanceof GraphEvent.TasksDispatched dispatched) {
-            int task = dispatched.tasks()[0];
-            return (isWait(commit, task) ? "the arrival of " : "the start of ") + task(commit.state(), task);
-        }
-        if (event instanceof GraphEvent.TaskFailed failed) {
-            return "the failure of " + task(commit.state(), failed.task());
-        }
-        if (event instanceof GraphEvent.RetryScheduled retry) {
-            return "a failed attempt of " + task(commit.state(), retry.task());
-        }
-        if (event instanceof GraphEvent.TimersSet) {
-            return "a timer of " + commit.graph();
+        switch (event) {
+            case GraphEvent.TasksCompleted(var _, var completions) -> {
+                int task = completions.tasks()[0];
+                return (isWait(commit, task) ? "" : "the result of ") + task(commit.state(), task);
+            }
+            case GraphEvent.TasksDispatched dispatched -> {
+                int task = dispatched.tasks()[0];
+                return (isWait(commit, task) ? "the arrival of " : "the start of ") + task(commit.state(), task);
+            }
+            case GraphEvent.TaskFailed failed -> {
+                return "the failure of " + task(commit.state(), failed.task());
+            }
+            case GraphEvent.RetryScheduled retry -> {
+                return "a failed attempt of " + task(commit.state(), retry.task());
+            }
+            case GraphEvent.TimersSet _ -> {
+                return "a timer of " + commit.graph();
+            }
+            case GraphEvent.TasksRetracted _,
+                    GraphEvent.SignalReceived _,
+                    GraphEvent.TypedSignalReceived _,
+                    GraphEvent.SignalReturned _,
+                    GraphEvent.SignalTaken _,
+                    GraphEvent.ResultTaken _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
         if (signal(event).isPresent()) {
             return signal(event).get() + " to " + commit.graph();
         }
-        if (event instanceof GraphEvent.GraphSubmitted) {
-            return "the submission of " + commit.graph();
-        }
-        if (event instanceof GraphEvent.GraphPassivated) {
-            return "the passivation of " + commit.graph();
-        }
-        return event instanceof GraphEvent.GraphCompleted ? "the end of " + commit.graph() : "";
+        return switch (event) {
+            case GraphEvent.GraphSubmitted _ -> "the submission of " + commit.graph();
+            case GraphEvent.GraphPassivated _ -> "the passivation of " + commit.graph();
+            case GraphEvent.GraphPart _,
+                    GraphEvent.GraphExtended _,
+                    GraphEvent.GraphSealed _,
+                    GraphEvent.CancelRequested _,
+                    GraphEvent.GraphPaused _,
+                    GraphEvent.GraphUnpaused _,
+                    GraphEvent.SharingSet _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfAttempt _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ ->
+                event instanceof GraphEvent.GraphCompleted ? "the end of " + commit.graph() : "";
+        };
     }
 
     private static boolean isWait(ClusterListener.Commit commit, int task) {
@@ -130,13 +167,28 @@ final class Wording {
 
     /** Describes what has happened to a graph, if the event is worth a line among the steps of a report. */
     static Optional<String> news(GraphEvent event) {
-        if (event instanceof GraphEvent.GraphCompleted end) {
-            return Optional.of("ends as " + end.outcome());
-        }
-        if (event instanceof GraphEvent.GraphPassivated) {
-            return Optional.of("is passivated (unloaded while it waits)");
-        }
-        return signal(event).map(signal -> "receives " + signal);
+        return switch (event) {
+            case GraphEvent.GraphCompleted(var outcome, var _, var _) -> Optional.of("ends as " + outcome);
+            case GraphEvent.GraphPassivated _ -> Optional.of("is passivated (unloaded while it waits)");
+            case GraphEvent.CancelRequested _,
+                    GraphEvent.GraphPaused _,
+                    GraphEvent.GraphUnpaused _,
+                    GraphEvent.SharingSet _,
+                    GraphEvent.GraphResumed _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfAttempt _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> signal(event).map(signal -> "receives " + signal);
+        };
     }
 
     static String failure(Throwable thrown) {

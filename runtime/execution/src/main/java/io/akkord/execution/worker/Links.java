@@ -57,16 +57,15 @@ public final class Links {
 
     /** Takes a frame; {@link #flush} is to follow when no other one waits. False if the message is no frame. */
     public boolean take(WorkerCommand message) {
-        if (message instanceof LocalSupervisorFrame frame) {
-            worker.locked(() -> receive(frame));
-        } else if (message instanceof LocalPeerFrame frame) {
-            worker.locked(() -> peers.receive(frame, worker.awakeNanos()));
-        } else if (message instanceof WorkerCommand.SupervisorFrame frame) {
-            worker.locked(() -> receive(LocalSupervisorFrame.of(frame)));
-        } else if (message instanceof WorkerCommand.PeerFrame frame) {
-            worker.locked(() -> peers.receive(LocalPeerFrame.of(frame), worker.awakeNanos()));
-        } else {
-            return false;
+        switch (message) {
+            case LocalSupervisorFrame frame -> worker.locked(() -> receive(frame));
+            case LocalPeerFrame frame -> worker.locked(() -> peers.receive(frame, worker.awakeNanos()));
+            case WorkerCommand.SupervisorFrame frame -> worker.locked(() -> receive(LocalSupervisorFrame.of(frame)));
+            case WorkerCommand.PeerFrame frame ->
+                worker.locked(() -> peers.receive(LocalPeerFrame.of(frame), worker.awakeNanos()));
+            case WorkerCommand.Local _ -> {
+                return false;
+            }
         }
         return true;
     }

@@ -68,10 +68,34 @@ final class UnrecordedRows {
 
     /** Forgets the results that a supervisor has recorded or refused. */
     void heard(String graph, ToWorker message) {
-        if (message instanceof ToWorker.Recorded recorded) {
-            forget(graph, recorded.tasks());
-        } else if (message instanceof ToWorker.Cancel cancel) {
-            forget(graph, cancel.tasks());
+        switch (message) {
+            case ToWorker.Recorded(var tasks) -> forget(graph, tasks);
+            case ToWorker.Cancel(var tasks) -> forget(graph, tasks);
+            case ToWorker.OpenGraph _,
+                    ToWorker.DefineOperations _,
+                    ToWorker.DefineOptions _,
+                    ToWorker.DefineWorkers _,
+                    ToWorker.Dispatch _,
+                    ToWorker.MoveInputs _,
+                    ToWorker.SupplyInputs _,
+                    ToWorker.Release _,
+                    ToWorker.Retract _,
+                    ToWorker.HandBack _,
+                    ToWorker.KeepResults _,
+                    ToWorker.MayLeave _,
+                    ToWorker.RemainingWork _,
+                    ToWorker.CloseGraph _,
+                    ToWorker.Answer _,
+                    ToWorker.EarlierTries _,
+                    ToWorker.Recall _,
+                    ToWorker.DefineExchange _,
+                    ToWorker.ForgetExchange _,
+                    ToWorker.FetchInputs _,
+                    ToWorker.Unwanted _,
+                    ToWorker.Yield _,
+                    ToWorker.ReportRetries _,
+                    ToWorker.OpenBranch _,
+                    ToWorker.RecordedDigests _ -> {}
         }
     }
 

@@ -43,11 +43,32 @@ public final class Lives {
 
     private void next(long number, long wallMillis, GraphEvent event) {
         events = number;
-        if (event instanceof EpochStarted started) {
-            lives.add(new Life(started.epoch(), number, started.node(), wallMillis, 0));
-        } else if (event instanceof TasksDispatched && !lives.isEmpty() && last().firstDispatchMillis() == 0) {
-            Life life = lives.remove(lives.size() - 1);
-            lives.add(new Life(life.epoch(), life.number(), life.node(), life.readyMillis(), wallMillis));
+        switch (event) {
+            case EpochStarted(var epoch, var node, var _) -> lives.add(new Life(epoch, number, node, wallMillis, 0));
+            case TasksDispatched _
+            when !lives.isEmpty() && last().firstDispatchMillis() == 0 -> {
+                Life life = lives.remove(lives.size() - 1);
+                lives.add(new Life(life.epoch(), life.number(), life.node(), life.readyMillis(), wallMillis));
+            }
+            case GraphEvent.EventsLost _,
+                    GraphEvent.TimelineEntered _,
+                    GraphEvent.RetryScheduled _,
+                    TasksDispatched _,
+                    GraphEvent.TasksCompleted _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

@@ -29,13 +29,35 @@ public final class Repeats {
     }
 
     private void next(StoredEvent<GraphEvent> stored) {
-        if (stored.event() instanceof GraphEvent.EpochStarted && !hasEnded()) {
-            IntStream.range(0, run.graph().taskCount())
-                    .filter(task -> run.state(task) == RunRecord.TaskState.RECORDED)
-                    .forEach(task -> (run.place(task) == RunRecord.Place.NOWHERE ? lost : durable).set(task));
-        } else if (stored.event() instanceof GraphEvent.TasksDispatched dispatched) {
-            IntStream.of(dispatched.tasks()).filter(durable::get).forEach(durableRunAgain::set);
-            IntStream.of(dispatched.tasks()).filter(lost::get).forEach(lostRunAgain::set);
+        switch (stored.event()) {
+            case GraphEvent.EpochStarted _
+            when !hasEnded() ->
+                IntStream.range(0, run.graph().taskCount())
+                        .filter(task -> run.state(task) == RunRecord.TaskState.RECORDED)
+                        .forEach(task -> (run.place(task) == RunRecord.Place.NOWHERE ? lost : durable).set(task));
+            case GraphEvent.TasksDispatched dispatched -> {
+                IntStream.of(dispatched.tasks()).filter(durable::get).forEach(durableRunAgain::set);
+                IntStream.of(dispatched.tasks()).filter(lost::get).forEach(lostRunAgain::set);
+            }
+            case GraphEvent.EpochStarted _,
+                    GraphEvent.EventsLost _,
+                    GraphEvent.TimelineEntered _,
+                    GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksCompleted _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
         run.apply(stored);
     }

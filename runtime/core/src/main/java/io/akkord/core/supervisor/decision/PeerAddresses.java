@@ -42,19 +42,35 @@ final class PeerAddresses {
     }
 
     private static int[] sources(ToWorker message) {
-        if (message instanceof ToWorker.Dispatch dispatch) {
-            return dispatch.sources();
-        }
-        if (message instanceof ToWorker.DefineExchange exchange) {
-            return exchange.sources();
-        }
-        if (message instanceof ToWorker.FetchInputs fetch) {
-            return fetch.sources();
-        }
-        if (message instanceof ToWorker.KeepResults keep) {
-            return keep.sources();
-        }
-        return message instanceof ToWorker.MoveInputs moves ? moves.sources() : NONE;
+        return switch (message) {
+            case ToWorker.Dispatch dispatch -> dispatch.sources();
+            case ToWorker.DefineExchange exchange -> exchange.sources();
+            case ToWorker.FetchInputs(var _, var sources) -> sources;
+            case ToWorker.KeepResults(var _, var sources) -> sources;
+            case ToWorker.OpenGraph _,
+                    ToWorker.DefineOperations _,
+                    ToWorker.DefineOptions _,
+                    ToWorker.DefineWorkers _,
+                    ToWorker.MoveInputs _,
+                    ToWorker.SupplyInputs _,
+                    ToWorker.Release _,
+                    ToWorker.Cancel _,
+                    ToWorker.Retract _,
+                    ToWorker.HandBack _,
+                    ToWorker.MayLeave _,
+                    ToWorker.RemainingWork _,
+                    ToWorker.Recorded _,
+                    ToWorker.CloseGraph _,
+                    ToWorker.Answer _,
+                    ToWorker.EarlierTries _,
+                    ToWorker.Recall _,
+                    ToWorker.ForgetExchange _,
+                    ToWorker.Unwanted _,
+                    ToWorker.Yield _,
+                    ToWorker.ReportRetries _,
+                    ToWorker.OpenBranch _,
+                    ToWorker.RecordedDigests _ -> message instanceof ToWorker.MoveInputs moves ? moves.sources() : NONE;
+        };
     }
 
     /** A worker is linked anew: whoever was named it as a source is told where it is. */

@@ -99,21 +99,38 @@ public final class PlacementReplay {
 
     /** Who could be given tasks: what the supervisor's links are while it lives. */
     private void follow(GraphEvent event) {
-        if (event instanceof GraphEvent.EpochStarted) {
-            List.copyOf(sessions.all()).forEach(session -> sessions.remove(session.worker));
-            load = null;
-            state.watch(StateWatcher.NONE);
-        } else if (event instanceof GraphEvent.WorkerLost lost) {
-            sessions.remove(lost.worker());
-        } else if (event instanceof GraphEvent.WorkerLeaving leaving) {
-            sessions.remove(leaving.worker());
-        } else if (event instanceof GraphEvent.WorkerAdopted adopted) {
-            WorkerSession session = new WorkerSession(adopted.worker(), info(adopted), false);
-            session.adopted = true;
-            sessions.put(session);
-            if (state.isSubmitted()) {
-                load();
+        switch (event) {
+            case GraphEvent.EpochStarted _ -> {
+                List.copyOf(sessions.all()).forEach(session -> sessions.remove(session.worker));
+                load = null;
+                state.watch(StateWatcher.NONE);
             }
+            case GraphEvent.WorkerLost(var worker, var _, var _) -> sessions.remove(worker);
+            case GraphEvent.WorkerLeaving(var worker) -> sessions.remove(worker);
+            case GraphEvent.WorkerAdopted adopted -> {
+                WorkerSession session = new WorkerSession(adopted.worker(), info(adopted), false);
+                session.adopted = true;
+                sessions.put(session);
+                if (state.isSubmitted()) {
+                    load();
+                }
+            }
+            case GraphEvent.EventsLost _,
+                    GraphEvent.TimelineEntered _,
+                    GraphEvent.WorkerSeen _,
+                    GraphEvent.ExecutingDied _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfAttempt _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

@@ -68,9 +68,28 @@ public sealed interface GraphEvent {
 
     /** For who reads a history: how the graph has ended after one more event; empty if it has not, or runs again. */
     static Optional<GraphCompleted> endAfter(GraphEvent event, Optional<GraphCompleted> before) {
-        return event instanceof GraphCompleted end
-                ? Optional.of(end)
-                : before.filter(any -> !(event instanceof GraphResumed || event instanceof RunBegan));
+        return switch (event) {
+            case GraphCompleted end -> Optional.of(end);
+            case GraphResumed _, RunBegan _ -> Optional.empty();
+            case GraphCancelled _,
+                    ResultsCarried _,
+                    GraphRestated _,
+                    RunRequested _,
+                    RunInherited _,
+                    GraphPruned _,
+                    OfEpoch _,
+                    OfSubmission _,
+                    OfAttempt _,
+                    OfIntervention _,
+                    OfResult _,
+                    OfWorker _,
+                    OfCall _,
+                    OfChoice _,
+                    OfWait _,
+                    OfCode _,
+                    OfControl _,
+                    OfSchedule _ -> before;
+        };
     }
 
     /** A supervisor began a life: persisted before anything else that it does. */

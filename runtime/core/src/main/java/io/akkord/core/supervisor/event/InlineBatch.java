@@ -16,15 +16,39 @@ public record InlineBatch(int[] tasks, int[] lengths, byte[] results) {
     public static final InlineBatch NONE = new InlineBatch(new int[0], new int[0], new byte[0]);
 
     public static InlineBatch of(GraphEvent event) {
-        if (event instanceof GraphEvent.TasksCompleted completed) {
-            return of(completed.completions());
-        }
-        if (event instanceof GraphEvent.ResultsRecomputed again) {
-            return of(again.completions());
-        }
-        if (event instanceof GraphEvent.ResultsCarried carried) {
-            GraphEvent.Carried all = carried.carried();
-            return new InlineBatch(all.tasks(), all.lengths(), all.inline());
+        switch (event) {
+            case GraphEvent.TasksCompleted(var _, var completions) -> {
+                return of(completions);
+            }
+            case GraphEvent.ResultsRecomputed(var _, var completions) -> {
+                return of(completions);
+            }
+            case GraphEvent.ResultsCarried carried -> {
+                GraphEvent.Carried all = carried.carried();
+                return new InlineBatch(all.tasks(), all.lengths(), all.inline());
+            }
+            case GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.ResultsMissing _,
+                    GraphEvent.ResultsAdopted _,
+                    GraphEvent.GraphRestated _,
+                    GraphEvent.RunBegan _,
+                    GraphEvent.RunRequested _,
+                    GraphEvent.RunInherited _,
+                    GraphEvent.GraphPruned _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _ -> {}
         }
         return NONE;
     }

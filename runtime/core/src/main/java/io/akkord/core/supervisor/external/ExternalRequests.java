@@ -36,19 +36,18 @@ public final class ExternalRequests {
         scheduler.waits().watch(schedule);
     }
 
-    /** Takes a command; false if it is none of these. */
-    public boolean take(GraphCommand command) {
-        if (command instanceof GraphCommand.SignalPart part) {
-            signals.take(part);
-        } else if (command instanceof GraphCommand.SendSignal signal) {
-            signals.take(signal);
-        } else if (command instanceof GraphCommand.GetStored get) {
-            stored(get.key()).ifPresent(get.replyTo()::tell);
-        } else if (!schedule.take(command)) {
-            return false;
+    public void take(GraphCommand.OfWait request) {
+        switch (request) {
+            case GraphCommand.SignalPart part -> signals.take(part);
+            case GraphCommand.SendSignal signal -> signals.take(signal);
+            case GraphCommand.GetStored(var key, var replyTo) -> stored(key).ifPresent(replyTo::tell);
         }
         lastNanos = graph.nanos();
-        return true;
+    }
+
+    public void take(GraphCommand.OfSchedule request) {
+        schedule.take(request);
+        lastNanos = graph.nanos();
     }
 
     /** Whether no command has come for so long, and no signal is on its way. */
@@ -68,16 +67,12 @@ public final class ExternalRequests {
                 : Optional.empty();
     }
 
-    /** Carries out an instruction, if it is one of these. */
-    public void carryOut(Instruction instruction) {
-        if (instruction instanceof Instruction.TakeResult take) {
-            takeResult(take.task(), take.result());
-        } else if (instruction instanceof Instruction.SubmitRun run) {
-            new RunSubmission(graph, RunIds.of(graph.id(), run.dueMillis()), run).start();
-        }
+    /** Submits a run of the schedule. */
+    public void submit(Instruction.SubmitRun run) {
+        new RunSubmission(graph, RunIds.of(graph.id(), run.dueMillis()), run).start();
     }
 
-    private void takeResult(int task, Awaited.Result result) {
+    public void takeResult(int task, Awaited.Result result) {
         if (result.graph().equals(graph.id())) {
             graph.<Failure>onExternalReply(failure -> scheduler.waits().failed(task, failure))
                     .accept(Failure.of(GraphRejectedException.class.getName(), WaitRules.itself(result)));

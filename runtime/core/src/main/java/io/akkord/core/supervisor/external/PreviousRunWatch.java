@@ -107,12 +107,19 @@ final class PreviousRunWatch implements Deadlines {
         void take(ClientReply reply) {
             if (!isAwaited()) {
                 stop();
-            } else if (reply instanceof ClientReply.Status known) {
-                take(known.status());
-            } else if (reply instanceof ClientReply.Accepted cancelled) {
-                take(cancelled.status());
-            } else {
-                cannotTell(reply instanceof ClientReply.Damaged damaged ? damaged.message() : reply.toString());
+                return;
+            }
+            switch (reply) {
+                case ClientReply.Status(var status) -> take(status);
+                case ClientReply.Accepted(var status) -> take(status);
+                case ClientReply.Damaged(var message) -> cannotTell(message);
+                case ClientReply.PartTaken _,
+                        ClientReply.Refused _,
+                        ClientReply.Deleted _,
+                        ClientReply.OfResult _,
+                        ClientReply.Report _,
+                        ClientReply.OfCluster _,
+                        ClientReply.OfOutbox _ -> cannotTell(reply.toString());
             }
         }
 

@@ -43,38 +43,60 @@ final class ResultImport extends CrossGraphRequest {
         if (isHolding || reply instanceof ClientReply.Damaged) {
             return;
         }
-        if (reply instanceof ClientReply.ResultAt) {
-            ask(self -> new GraphCommand.GetStored(wanted.key(), self));
-        } else if (reply instanceof ClientReply.ResultMissing none) {
-            if (ended == null) {
-                ask(GraphCommand.GetStatus::new);
-            } else {
-                explain(none.message(), ended);
+        switch (reply) {
+            case ClientReply.ResultAt _ -> ask(self -> new GraphCommand.GetStored(wanted.key(), self));
+            case ClientReply.ResultMissing(var message) -> {
+                if (ended == null) {
+                    ask(GraphCommand.GetStatus::new);
+                } else {
+                    explain(message, ended);
+                }
             }
-        } else if (reply instanceof ClientReply.Status known) {
-            if (known.status().epoch() == 0 || known.status().state().isFinal()) {
-                ended = known.status();
-                ask(this::question);
+            case ClientReply.Status(var status) -> {
+                if (status.epoch() == 0 || status.state().isFinal()) {
+                    ended = status;
+                    ask(this::question);
+                }
             }
-        } else if (reply instanceof ClientReply.ResultStored stored) {
-            isHolding = true;
-            graph.host().files().hold(fileNumber, wanted.graph(), stored, graph.onExternalReply(this::onHeld));
-        } else {
-            end(reply);
+            case ClientReply.ResultStored stored -> {
+                isHolding = true;
+                graph.host().files().hold(fileNumber, wanted.graph(), stored, graph.onExternalReply(this::onHeld));
+            }
+            case ClientReply.ResultInline _,
+                    ClientReply.ResultFailed _,
+                    ClientReply.ResultCancelled _,
+                    ClientReply.PartTaken _,
+                    ClientReply.Accepted _,
+                    ClientReply.Refused _,
+                    ClientReply.Deleted _,
+                    ClientReply.Damaged _,
+                    ClientReply.Report _,
+                    ClientReply.OfCluster _,
+                    ClientReply.OfOutbox _ -> end(reply);
         }
     }
 
     private void end(ClientReply reply) {
-        if (reply instanceof ClientReply.ResultInline inline) {
-            succeed(Given.of(inline.value()));
-        } else if (reply instanceof ClientReply.ResultFailed failed) {
-            fail(failed.failure());
-        } else if (reply instanceof ClientReply.ResultCancelled cancelled) {
-            fail(TaskCancelledException.class, "in graph " + wanted.graph() + ", " + cancelled.message());
-        } else {
-            fail(
-                    GraphNotFoundException.class,
-                    reply instanceof ClientReply.Refused refused ? refused.message() : reply.toString());
+        switch (reply) {
+            case ClientReply.ResultInline(var value) -> succeed(Given.of(value));
+            case ClientReply.ResultFailed failed -> fail(failed.failure());
+            case ClientReply.ResultCancelled(var message) ->
+                fail(TaskCancelledException.class, "in graph " + wanted.graph() + ", " + message);
+            case ClientReply.ResultAt _,
+                    ClientReply.ResultStored _,
+                    ClientReply.ResultMissing _,
+                    ClientReply.PartTaken _,
+                    ClientReply.Accepted _,
+                    ClientReply.Refused _,
+                    ClientReply.Status _,
+                    ClientReply.Deleted _,
+                    ClientReply.Damaged _,
+                    ClientReply.Report _,
+                    ClientReply.OfCluster _,
+                    ClientReply.OfOutbox _ ->
+                fail(
+                        GraphNotFoundException.class,
+                        reply instanceof ClientReply.Refused refused ? refused.message() : reply.toString());
         }
     }
 

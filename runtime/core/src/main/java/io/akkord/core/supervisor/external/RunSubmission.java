@@ -41,15 +41,21 @@ final class RunSubmission extends CrossGraphRequest {
     /** A run that exists with the schedule's former work refuses the present work, but it has started and is not dropped. */
     @Override
     void take(ClientReply reply) {
-        if (reply instanceof ClientReply.Status known) {
-            end(known.status().state() == GraphStatus.State.SUBMITTING ? refusal : "");
-        } else if (reply instanceof ClientReply.Refused) {
-            outcomeOf(reply).ifPresent(why -> {
-                refusal = why;
-                ask(GraphCommand.GetStatus::new);
-            });
-        } else {
-            outcomeOf(reply).ifPresent(this::end);
+        switch (reply) {
+            case ClientReply.Status(var status) -> end(status.state() == GraphStatus.State.SUBMITTING ? refusal : "");
+            case ClientReply.Refused _ ->
+                outcomeOf(reply).ifPresent(why -> {
+                    refusal = why;
+                    ask(GraphCommand.GetStatus::new);
+                });
+            case ClientReply.PartTaken _,
+                    ClientReply.Accepted _,
+                    ClientReply.Deleted _,
+                    ClientReply.Damaged _,
+                    ClientReply.OfResult _,
+                    ClientReply.Report _,
+                    ClientReply.OfCluster _,
+                    ClientReply.OfOutbox _ -> outcomeOf(reply).ifPresent(this::end);
         }
     }
 

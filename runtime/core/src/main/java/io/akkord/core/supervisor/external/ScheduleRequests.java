@@ -39,21 +39,18 @@ final class ScheduleRequests implements Deadlines {
         this.previousRun = new PreviousRunWatch(graph);
     }
 
-    /** Returns false for any other command. */
-    boolean take(GraphCommand command) {
-        if (command instanceof GraphCommand.SetSchedule set) {
-            replies.acknowledgeUnless(set(() -> scheduleOf(set), set.run()), set.replyTo());
-        } else if (command instanceof GraphCommand.TriggerRun run) {
-            answer(run.replyTo(), requests -> requests.trigger(run.request(), run.by(), graph.wallMillis()));
-        } else if (command instanceof GraphCommand.BackfillRuns runs) {
-            answer(
-                    runs.replyTo(),
-                    requests -> requests.backfill(
-                            runs.request(), runs.fromMillis(), runs.toMillis(), runs.by(), graph.wallMillis()));
-        } else {
-            return false;
+    void take(GraphCommand.OfSchedule command) {
+        switch (command) {
+            case GraphCommand.SetSchedule set ->
+                replies.acknowledgeUnless(set(() -> scheduleOf(set), set.run()), set.replyTo());
+            case GraphCommand.TriggerRun run ->
+                answer(run.replyTo(), requests -> requests.trigger(run.request(), run.by(), graph.wallMillis()));
+            case GraphCommand.BackfillRuns runs ->
+                answer(
+                        runs.replyTo(),
+                        requests -> requests.backfill(
+                                runs.request(), runs.fromMillis(), runs.toMillis(), runs.by(), graph.wallMillis()));
         }
-        return true;
     }
 
     private static Schedule scheduleOf(GraphCommand.SetSchedule set) {

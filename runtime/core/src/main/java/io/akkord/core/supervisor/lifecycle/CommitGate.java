@@ -49,20 +49,41 @@ final class CommitGate {
     }
 
     private static boolean hasNoReply(GraphCommand command) {
-        return command instanceof SupervisorMessage.Decide
-                || command instanceof LocalWorkerFrame
-                || command instanceof GraphCommand.WorkerFrame
-                || command instanceof SupervisorMessage.ExternalReply;
+        return switch (command) {
+            case SupervisorMessage.Decide _,
+                    LocalWorkerFrame _,
+                    GraphCommand.WorkerFrame _,
+                    SupervisorMessage.ExternalReply _ -> true;
+            case GraphCommand.WakeGraph _, GraphCommand.PruneGraph _, GraphCommand.OfClient _, GraphCommand.Local _ ->
+                false;
+        };
     }
 
     /** The replies to these commands are held until the next commit. */
     private static boolean sharesCommit(GraphCommand command) {
-        return command instanceof GraphCommand.GetResult
-                || command instanceof GraphCommand.SubmitPart
-                || command instanceof GraphCommand.SubmitGraph
-                || command instanceof GraphCommand.ExtendGraph
-                || command instanceof GraphCommand.SendSignal
-                || command instanceof GraphCommand.CancelTask;
+        return switch (command) {
+            case GraphCommand.GetResult _,
+                    GraphCommand.SubmitPart _,
+                    GraphCommand.SubmitGraph _,
+                    GraphCommand.ExtendGraph _,
+                    GraphCommand.SendSignal _,
+                    GraphCommand.CancelTask _ -> true;
+            case GraphCommand.SealGraph _,
+                    GraphCommand.WatchGraph _,
+                    GraphCommand.RetryTask _,
+                    GraphCommand.GetTask _,
+                    GraphCommand.SignalPart _,
+                    GraphCommand.GetStored _,
+                    GraphCommand.SignalWithStart _,
+                    GraphCommand.WorkerFrame _,
+                    GraphCommand.WakeGraph _,
+                    GraphCommand.PruneGraph _,
+                    GraphCommand.Question _,
+                    GraphCommand.Report _,
+                    GraphCommand.Intervention _,
+                    GraphCommand.OfSchedule _,
+                    GraphCommand.Local _ -> false;
+        };
     }
 
     /** Holds the events of a decision if it may be carried out without a commit. */

@@ -64,22 +64,20 @@ final class Dormancy {
     }
 
     private boolean wantsGraph(GraphCommand command) {
-        if (command instanceof GraphCommand.WakeGraph) {
-            return scheduler.passivation().wakeMillis().orElse(0L) <= graph.wallMillis()
-                    || graph.state().schedule().isAheadOf(graph.wallMillis());
-        }
-        return !(command instanceof GraphCommand.Local
-                || command instanceof GraphCommand.GetStatus
-                || command instanceof GraphCommand.DescribeGraph
-                || command instanceof GraphCommand.GetProgram
-                || command instanceof GraphCommand.GetOutputs
-                || command instanceof GraphCommand.GetListing
-                || command instanceof GraphCommand.GetExposed
-                || command instanceof GraphCommand.PreviewReset
-                || command instanceof GraphCommand.GetTasks
-                || command instanceof GraphCommand.GetPending
-                || command instanceof GraphCommand.NameTasks
-                || command instanceof GraphCommand.ExplainTask
-                || command instanceof GraphCommand.PruneGraph);
+        return switch (command) {
+            case GraphCommand.Local _, GraphCommand.Question _, GraphCommand.Report _, GraphCommand.PruneGraph _ ->
+                false;
+            case GraphCommand.WakeGraph _ ->
+                scheduler.passivation().wakeMillis().orElse(0L) <= graph.wallMillis()
+                        || graph.state().schedule().isAheadOf(graph.wallMillis());
+            case GraphCommand.SignalWithStart _,
+                    GraphCommand.WorkerFrame _,
+                    GraphCommand.Submission _,
+                    GraphCommand.Subscription _,
+                    GraphCommand.Intervention _,
+                    GraphCommand.OfTask _,
+                    GraphCommand.OfWait _,
+                    GraphCommand.OfSchedule _ -> true;
+        };
     }
 }

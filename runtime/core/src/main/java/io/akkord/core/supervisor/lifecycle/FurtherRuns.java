@@ -66,11 +66,7 @@ final class FurtherRuns {
         return StandingGraphs.isEntity(graph.id().value()) ? entity.due() : OptionalInt.empty();
     }
 
-    /** Returns false for any other command. */
-    boolean take(GraphCommand command) {
-        if (!(command instanceof GraphCommand.SignalWithStart request)) {
-            return false;
-        }
+    void take(GraphCommand.SignalWithStart request) {
         if (state.isSubmitted() || state.isEnded()) {
             Optional<String> refusal = state.waits().hasReceived(request.id())
                     ? Optional.empty()
@@ -82,7 +78,6 @@ final class FurtherRuns {
         } else {
             replies.sendAfterCommit(request.replyTo(), new ClientReply.Status(graph.status()));
         }
-        return true;
     }
 
     private void accept(GraphCommand.SignalWithStart request) {

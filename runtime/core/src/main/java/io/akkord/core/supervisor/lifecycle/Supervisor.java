@@ -196,13 +196,7 @@ public final class Supervisor {
         isCancelling |= command instanceof GraphCommand.CancelGraph
                 || command instanceof GraphCommand.RequestCancel
                 || command instanceof GraphCommand.CancelTask;
-        boolean isKnown = takeLocal(command)
-                || cleanup.intercepts(command)
-                || takeFromNode(command)
-                || requests.take(command)
-                || reports.take(command)
-                || external.take(command)
-                || runs.take(command);
+        boolean isKnown = take(command);
         if (isOutdated && !graph.id().isTransient()) {
             return Outcome.STOP;
         }
@@ -218,30 +212,46 @@ public final class Supervisor {
         }
     }
 
-    private boolean takeLocal(GraphCommand command) {
-        if (command instanceof LocalWorkerFrame frame) {
-            onFrame(frame);
-        } else if (command instanceof SupervisorMessage.Action action) {
-            action.body().run();
-        } else if (command instanceof SupervisorMessage.ExternalReply reply) {
-            reply.body().run();
-            graph.requestDecision();
-        } else {
-            return false;
+    /** Returns false for a local message of another host. */
+    private boolean take(GraphCommand command) {
+        switch (command) {
+            case LocalWorkerFrame frame -> onFrame(frame);
+            case SupervisorMessage.Action(var body) -> body.run();
+            case SupervisorMessage.ExternalReply(var body) -> {
+                body.run();
+                graph.requestDecision();
+            }
+            case GraphCommand.WorkerFrame _,
+                    GraphCommand.WakeGraph _,
+                    GraphCommand.PruneGraph _,
+                    GraphCommand.OfClient _,
+                    GraphCommand.Local _ -> {
+                return cleanup.intercepts(command) || takeFromOutside(command);
+            }
         }
         return true;
     }
 
-    /** A host that can prune the graph takes that command itself. */
-    private boolean takeFromNode(GraphCommand command) {
-        if (command instanceof GraphCommand.WorkerFrame frame) {
-            onFrame(LocalWorkerFrame.of(frame));
-        } else if (command instanceof GraphCommand.WakeGraph wake) {
-            entry.woken(wake.replyTo());
-        } else if (command instanceof GraphCommand.PruneGraph prune) {
-            prune.replyTo().tell(new CatalogueCommand.GraphStays(graph.id().value()));
-        } else {
-            return false;
+    private boolean takeFromOutside(GraphCommand command) {
+        switch (command) {
+            case GraphCommand.WorkerFrame frame -> onFrame(LocalWorkerFrame.of(frame));
+            case GraphCommand.Submission submission -> requests.take(submission);
+            case GraphCommand.Subscription subscription -> requests.take(subscription);
+            case GraphCommand.NewGraph announced -> requests.take(announced);
+            case GraphCommand.Question question -> requests.take(question);
+            case GraphCommand.Intervention intervention -> requests.take(intervention);
+            case GraphCommand.OfTask request -> requests.take(request);
+            case GraphCommand.Report report -> reports.take(report);
+            case GraphCommand.OfWait request -> external.take(request);
+            case GraphCommand.OfSchedule request -> external.take(request);
+            case GraphCommand.SignalWithStart request -> runs.take(request);
+            case GraphCommand.WakeGraph(var replyTo) -> entry.woken(replyTo);
+            // A host that can prune the graph takes that command itself.
+            case GraphCommand.PruneGraph(var replyTo) ->
+                replyTo.tell(new CatalogueCommand.GraphStays(graph.id().value()));
+            case GraphCommand.Local _ -> {
+                return false;
+            }
         }
         return true;
     }
@@ -394,22 +404,20 @@ public final class Supervisor {
             timers.onActivity();
         }
         for (Instruction instruction : decision.instructions()) {
-            if (instruction instanceof Instruction.Send send) {
-                if (!links.has(send.worker())) {
-                    graph.warn("graph " + graph.id() + ": a message is lost because worker " + send.worker()
-                            + " has no link; this is a bug in Akkord");
+            switch (instruction) {
+                case Instruction.Send(var worker, var message) -> {
+                    if (!links.has(worker)) {
+                        graph.warn("graph " + graph.id() + ": a message is lost because worker " + worker
+                                + " has no link; this is a bug in Akkord");
+                    }
+                    links.send(worker, message);
                 }
-                links.send(send.worker(), send.message());
-            } else if (instruction instanceof Instruction.OpenLink open) {
-                links.open(open.worker(), open.info());
-            } else if (instruction instanceof Instruction.CloseLink close) {
-                links.close(close.worker());
-            } else if (instruction instanceof Instruction.Supply wanted) {
-                new InputSupply(graph, links).supply(wanted.worker(), wanted.tasks());
-            } else if (instruction instanceof Instruction.Warn warn) {
-                graph.warn("graph " + graph.id() + ": " + warn.text());
-            } else {
-                external.carryOut(instruction);
+                case Instruction.OpenLink(var worker, var info) -> links.open(worker, info);
+                case Instruction.CloseLink(var worker) -> links.close(worker);
+                case Instruction.Supply(var worker, var tasks) -> new InputSupply(graph, links).supply(worker, tasks);
+                case Instruction.Warn(var text) -> graph.warn("graph " + graph.id() + ": " + text);
+                case Instruction.TakeResult(var task, var result) -> external.takeResult(task, result);
+                case Instruction.SubmitRun run -> external.submit(run);
             }
         }
         links.flush();

@@ -110,15 +110,16 @@ public final class CatalogueEntry {
     }
 
     private void answered(CatalogueReply reply) {
-        if (reply instanceof CatalogueReply.Unusable unusable) {
-            waiting.forEach(client -> client.tell(new ClientReply.Damaged(unusable.message())));
-            waiting.clear();
-        } else if (reply instanceof CatalogueReply.Allocated allocated) {
-            claims.answered(allocated.allocation());
-
-        } else {
-            entered = true;
-            acceptWaiting();
+        switch (reply) {
+            case CatalogueReply.Unusable(var message) -> {
+                waiting.forEach(client -> client.tell(new ClientReply.Damaged(message)));
+                waiting.clear();
+            }
+            case CatalogueReply.Allocated(var allocation) -> claims.answered(allocation);
+            case CatalogueReply.Entered _, CatalogueReply.Admission _, CatalogueReply.Listing _ -> {
+                entered = true;
+                acceptWaiting();
+            }
         }
     }
 

@@ -35,14 +35,9 @@ final class ClientChanges {
         this.entry = entry;
     }
 
-    /** Returns false for any other command. */
-    boolean take(GraphCommand command) {
-        return refusesForSpace(command)
-                || refusesAdmission(command)
-                || submission(command)
-                || change(command)
-                || pausing(command)
-                || ofOneTask(command);
+    /** @param isCall whether the submitter of the new graph waits for its result anyway */
+    void announce(boolean isCall) {
+        this.isCall = isCall;
     }
 
     static boolean isOfSubmission(GraphCommand command) {
@@ -50,14 +45,14 @@ final class ClientChanges {
                 || (command instanceof GraphCommand.SubmitPart part && part.sequence() == 0);
     }
 
-    private boolean refusesForSpace(GraphCommand command) {
+    private boolean refusesForSpace(GraphCommand.Submission command) {
         FreeSpace space = graph.host().space();
         boolean refuses =
                 isOfSubmission(command) && !scheduler.isSubmitted() && space.isAtLeast(SpaceLevel.NO_ADMISSION);
         if (refuses) {
             graph.host()
                     .reply(
-                            ((GraphCommand.OfClient) command).replyTo(),
+                            command.replyTo(),
                             new ClientReply.Refused(
                                     space.refusal(), Attributes.NONE.with(AttributeKeys.TEMPORARY, true)));
         }
@@ -73,105 +68,115 @@ final class ClientChanges {
         return refusal.isPresent();
     }
 
-    private boolean submission(GraphCommand command) {
-        if (command instanceof GraphCommand.NewGraph announced) {
-            isCall = announced.isCall();
-        } else if (command instanceof GraphCommand.SubmitPart part) {
-            replies.sendAfterCommit(
-                    part.replyTo(),
-                    new ClientReply.PartTaken(scheduler.part(part.sequence(), part.index(), part.bytes())));
-        } else if (command instanceof GraphCommand.SubmitGraph submit) {
-            scheduler.part(0, submit.parts() - 1, submit.lastPart());
-            SubmissionReply reception = scheduler.submit(
-                    submit.parts(),
-                    submit.digest(),
-                    submit.options(),
-                    submit.open(),
-                    graph.wallMillis(),
-                    submit.life());
-            if (isCall && reception.equals(SubmissionReply.TAKEN)) {
-                replies.afterAnyCommit(() -> entry.accept(submit.replyTo()));
-            } else if (isTaken(reception, submit.replyTo())) {
-                replies.afterCommit(() -> entry.accept(submit.replyTo()));
-            }
-        } else if (command instanceof GraphCommand.ExtendGraph extend) {
-            scheduler.part(extend.sequence(), extend.parts() - 1, extend.lastPart());
-            if (isTaken(scheduler.extend(extend.sequence(), extend.parts(), extend.digest()), extend.replyTo())) {
-                replies.acknowledge(extend.replyTo());
-            }
-        } else {
-            return false;
+    void take(GraphCommand.Submission command) {
+        if (refusesForSpace(command) || refusesAdmission(command)) {
+            return;
         }
-        return true;
+        switch (command) {
+            case GraphCommand.SubmitPart part ->
+                replies.sendAfterCommit(
+                        part.replyTo(),
+                        new ClientReply.PartTaken(scheduler.part(part.sequence(), part.index(), part.bytes())));
+            case GraphCommand.SubmitGraph submit -> {
+                scheduler.part(0, submit.parts() - 1, submit.lastPart());
+                SubmissionReply reception = scheduler.submit(
+                        submit.parts(),
+                        submit.digest(),
+                        submit.options(),
+                        submit.open(),
+                        graph.wallMillis(),
+                        submit.life());
+                if (isCall && reception.equals(SubmissionReply.TAKEN)) {
+                    replies.afterAnyCommit(() -> entry.accept(submit.replyTo()));
+                } else if (isTaken(reception, submit.replyTo())) {
+                    replies.afterCommit(() -> entry.accept(submit.replyTo()));
+                }
+            }
+            case GraphCommand.ExtendGraph extend -> {
+                scheduler.part(extend.sequence(), extend.parts() - 1, extend.lastPart());
+                if (isTaken(scheduler.extend(extend.sequence(), extend.parts(), extend.digest()), extend.replyTo())) {
+                    replies.acknowledge(extend.replyTo());
+                }
+            }
+            case GraphCommand.SealGraph seal ->
+                replies.acknowledgeUnless(scheduler.seal(seal.sequence()), seal.replyTo());
+        }
     }
 
     /** Answers the client if the request was refused or lacks a part. */
     private boolean isTaken(SubmissionReply reception, Recipient<ClientReply> client) {
-        if (reception instanceof SubmissionReply.Refused refused) {
-            replies.send(client, new ClientReply.Refused(refused.why(), refused.attributes()));
-        } else if (reception instanceof SubmissionReply.Wanted wanted) {
-            replies.send(client, new ClientReply.PartTaken(wanted.part()));
-        } else {
-            return true;
+        switch (reception) {
+            case SubmissionReply.Refused refused ->
+                replies.send(client, new ClientReply.Refused(refused.why(), refused.attributes()));
+            case SubmissionReply.Wanted(var part) -> replies.send(client, new ClientReply.PartTaken(part));
+            case SubmissionReply.Taken _ -> {
+                return true;
+            }
         }
         return false;
     }
 
-    private boolean change(GraphCommand command) {
-        if (command instanceof GraphCommand.SealGraph seal) {
-            replies.acknowledgeUnless(scheduler.seal(seal.sequence()), seal.replyTo());
-        } else if (command instanceof GraphCommand.CancelGraph cancel) {
-            scheduler.interventions().cancel(cancel.reason(), graph.wallMillis());
-            replies.acknowledge(cancel.replyTo());
-        } else if (command instanceof GraphCommand.RequestCancel cancel) {
-            scheduler.interventions().requestCancel(cancel.reason(), graph.wallMillis());
-            replies.acknowledge(cancel.replyTo());
-        } else if (command instanceof GraphCommand.RetryGraph retry) {
-            retry(retry);
-        } else if (command instanceof GraphCommand.ResetWorkflow reset) {
-            answerOrHandOver(
-                    scheduler.interventions().reset(reset.step(), reset.request(), reset.by(), graph.wallMillis()),
-                    reset.replyTo());
-        } else if (command instanceof GraphCommand.ReplaceCode replace) {
-            answerOrHandOver(
-                    scheduler.interventions().replaceCode(replace.hash(), replace.by(), graph.wallMillis()),
-                    replace.replyTo());
-
-        } else if (command instanceof GraphCommand.AcceptCode accept) {
-            answerAcceptance(
-                    resolutions.computeIfAbsent(
-                            accept.request(),
-                            isNew -> scheduler
-                                    .interventions()
-                                    .acceptChangedCode(accept.successors(), accept.by(), graph.wallMillis())),
-                    accept.replyTo());
-        } else if (command instanceof GraphCommand.ResolveDivergence resolve) {
-            replies.acknowledgeUnless(
-                    resolutions.computeIfAbsent(
-                            resolve.request(),
-                            isNew -> resolve.resolution() == GraphHandle.Resolution.ABANDON_EFFECT
-                                    ? scheduler.blockingEffects().abandon(resolve.by())
-                                    : scheduler
-                                            .divergences()
-                                            .resolve(resolve.resolution(), resolve.by(), graph.wallMillis())),
-                    resolve.replyTo());
-        } else if (command instanceof GraphCommand.ReassignGraph reassign) {
-            replies.acknowledgeUnless(
-                    new Admission(graph)
-                            .refusal(reassign)
-                            .or(() -> scheduler
-                                    .interventions()
-                                    .reassign(reassign.change(), reassign.by(), graph.wallMillis())),
-                    reassign.replyTo());
-        } else if (command instanceof GraphCommand.DeclareLost lost) {
-            replies.acknowledgeUnless(
-                    resolutions.computeIfAbsent(
-                            lost.request(), isNew -> scheduler.unreadable().declareLost(lost.by())),
-                    lost.replyTo());
-        } else {
-            return false;
+    void take(GraphCommand.Intervention command) {
+        switch (command) {
+            case GraphCommand.CancelGraph cancel -> {
+                scheduler.interventions().cancel(cancel.reason(), graph.wallMillis());
+                replies.acknowledge(cancel.replyTo());
+            }
+            case GraphCommand.RequestCancel cancel -> {
+                scheduler.interventions().requestCancel(cancel.reason(), graph.wallMillis());
+                replies.acknowledge(cancel.replyTo());
+            }
+            case GraphCommand.RetryGraph retry -> retry(retry);
+            case GraphCommand.ResetWorkflow reset ->
+                answerOrHandOver(
+                        scheduler.interventions().reset(reset.step(), reset.request(), reset.by(), graph.wallMillis()),
+                        reset.replyTo());
+            case GraphCommand.ReplaceCode replace ->
+                answerOrHandOver(
+                        scheduler.interventions().replaceCode(replace.hash(), replace.by(), graph.wallMillis()),
+                        replace.replyTo());
+            case GraphCommand.AcceptCode accept ->
+                answerAcceptance(
+                        resolutions.computeIfAbsent(
+                                accept.request(),
+                                isNew -> scheduler
+                                        .interventions()
+                                        .acceptChangedCode(accept.successors(), accept.by(), graph.wallMillis())),
+                        accept.replyTo());
+            case GraphCommand.ResolveDivergence resolve ->
+                replies.acknowledgeUnless(
+                        resolutions.computeIfAbsent(
+                                resolve.request(),
+                                isNew -> resolve.resolution() == GraphHandle.Resolution.ABANDON_EFFECT
+                                        ? scheduler.blockingEffects().abandon(resolve.by())
+                                        : scheduler
+                                                .divergences()
+                                                .resolve(resolve.resolution(), resolve.by(), graph.wallMillis())),
+                        resolve.replyTo());
+            case GraphCommand.ReassignGraph reassign ->
+                replies.acknowledgeUnless(
+                        new Admission(graph)
+                                .refusal(reassign)
+                                .or(() -> scheduler
+                                        .interventions()
+                                        .reassign(reassign.change(), reassign.by(), graph.wallMillis())),
+                        reassign.replyTo());
+            case GraphCommand.DeclareLost lost ->
+                replies.acknowledgeUnless(
+                        resolutions.computeIfAbsent(
+                                lost.request(), isNew -> scheduler.unreadable().declareLost(lost.by())),
+                        lost.replyTo());
+            case GraphCommand.PauseGraph pause ->
+                replies.acknowledgeUnless(
+                        scheduler.pausing().pause(pause.by(), pause.reason(), graph.wallMillis()), pause.replyTo());
+            case GraphCommand.UnpauseGraph unpause -> {
+                scheduler.pausing().unpause(unpause.by(), graph.wallMillis());
+                replies.acknowledge(unpause.replyTo());
+            }
+            case GraphCommand.RetryNow retry ->
+                replies.acknowledgeUnless(
+                        scheduler.pausing().retryNow(retry.by(), graph.wallMillis()), retry.replyTo());
         }
-        return true;
     }
 
     private void answerAcceptance(Optional<String> refusal, Recipient<ClientReply> client) {
@@ -180,21 +185,6 @@ final class ClientChanges {
                         client,
                         new ClientReply.Refused(why, scheduler.interventions().whyNotAccepted())),
                 () -> replies.acknowledge(client));
-    }
-
-    private boolean pausing(GraphCommand command) {
-        if (command instanceof GraphCommand.PauseGraph pause) {
-            replies.acknowledgeUnless(
-                    scheduler.pausing().pause(pause.by(), pause.reason(), graph.wallMillis()), pause.replyTo());
-        } else if (command instanceof GraphCommand.UnpauseGraph unpause) {
-            scheduler.pausing().unpause(unpause.by(), graph.wallMillis());
-            replies.acknowledge(unpause.replyTo());
-        } else if (command instanceof GraphCommand.RetryNow retry) {
-            replies.acknowledgeUnless(scheduler.pausing().retryNow(retry.by(), graph.wallMillis()), retry.replyTo());
-        } else {
-            return false;
-        }
-        return true;
     }
 
     private void retry(GraphCommand.RetryGraph retry) {
@@ -214,18 +204,16 @@ final class ClientChanges {
         }
     }
 
-    private boolean ofOneTask(GraphCommand command) {
-        if (command instanceof GraphCommand.GetTask get) {
-            tellState(get.task(), get.replyTo());
-        } else if (command instanceof GraphCommand.CancelTask cancel) {
-            scheduler.futures().cancel(cancel.task());
-            tellState(cancel.task(), cancel.replyTo());
-        } else if (command instanceof GraphCommand.RetryTask retry) {
-            replies.acknowledgeUnless(scheduler.futures().retry(retry.task()), retry.replyTo());
-        } else {
-            return false;
+    void take(GraphCommand.OfTask command) {
+        switch (command) {
+            case GraphCommand.GetTask get -> tellState(get.task(), get.replyTo());
+            case GraphCommand.CancelTask cancel -> {
+                scheduler.futures().cancel(cancel.task());
+                tellState(cancel.task(), cancel.replyTo());
+            }
+            case GraphCommand.RetryTask retry ->
+                replies.acknowledgeUnless(scheduler.futures().retry(retry.task()), retry.replyTo());
         }
-        return true;
     }
 
     private void tellState(String task, Recipient<ClientReply> client) {

@@ -40,57 +40,69 @@ public final class ClientRequests {
         clients = previous.clients;
     }
 
-    /** Returns false for any other command. */
-    public boolean take(GraphCommand command) {
-        if (subscription(command) || changes.take(command)) {
-            lastUseNanos = graph.nanos();
-            entry.used();
-        } else if (!question(command)) {
-            return false;
-        }
+    public void take(GraphCommand.NewGraph announced) {
+        changes.announce(announced.isCall());
+        used();
+    }
+
+    public void take(GraphCommand.Submission submission) {
+        changes.take(submission);
+        used();
+    }
+
+    public void take(GraphCommand.Intervention intervention) {
+        changes.take(intervention);
+        used();
+    }
+
+    public void take(GraphCommand.OfTask request) {
+        changes.take(request);
+        used();
+    }
+
+    private void used() {
+        lastUseNanos = graph.nanos();
+        entry.used();
         lastQuestionNanos = graph.nanos();
-        return true;
     }
 
     /** These only look at the graph, as a listing does, so they neither renew its lease nor keep it from being passivated. */
-    private boolean question(GraphCommand command) {
-        if (command instanceof GraphCommand.GetStatus get) {
-            replies.send(get.replyTo(), status());
-        } else if (command instanceof GraphCommand.GetOutputs get) {
-            replies.send(get.replyTo(), page(scheduler.results().outputNames(), get.from()));
-        } else if (command instanceof GraphCommand.GetExposed get) {
-            replies.send(
-                    get.replyTo(),
-                    scheduler
-                            .exposed(get.name())
-                            .<ClientReply>map(ClientReply.ResultInline::new)
-                            .orElseGet(this::status));
-        } else if (command instanceof GraphCommand.PreviewReset preview) {
-            replies.send(preview.replyTo(), reply(scheduler.interventions().planReset(preview.step())));
-        } else if (command instanceof GraphCommand.GetTasks get) {
-            replies.send(
-                    get.replyTo(),
-                    new ClientReply.TaskStates(scheduler.progress().page(get.from())));
-        } else if (command instanceof GraphCommand.ExplainTask explain) {
-            graph.host().explain(explain, scheduler);
-        } else {
-            return false;
+    public void take(GraphCommand.Question command) {
+        switch (command) {
+            case GraphCommand.GetStatus get -> replies.send(get.replyTo(), status());
+            case GraphCommand.GetOutputs get ->
+                replies.send(get.replyTo(), page(scheduler.results().outputNames(), get.from()));
+            case GraphCommand.GetExposed get ->
+                replies.send(
+                        get.replyTo(),
+                        scheduler
+                                .exposed(get.name())
+                                .<ClientReply>map(ClientReply.ResultInline::new)
+                                .orElseGet(this::status));
+            case GraphCommand.PreviewReset preview ->
+                replies.send(preview.replyTo(), reply(scheduler.interventions().planReset(preview.step())));
+            case GraphCommand.GetTasks get ->
+                replies.send(
+                        get.replyTo(),
+                        new ClientReply.TaskStates(scheduler.progress().page(get.from())));
+            case GraphCommand.ExplainTask explain -> graph.host().explain(explain, scheduler);
         }
-        return true;
+        lastQuestionNanos = graph.nanos();
     }
 
-    private boolean subscription(GraphCommand command) {
-        if (command instanceof GraphCommand.WatchGraph watch) {
-            clients.watch(watch.replyTo(), graph.nanos());
-            replies.send(watch.replyTo(), status());
-        } else if (command instanceof GraphCommand.GetResult get) {
-            if (!replies.mayTell() || !results.answer(get.key(), get.replyTo())) {
-                clients.await(get.key(), get.replyTo(), graph.nanos());
+    public void take(GraphCommand.Subscription command) {
+        switch (command) {
+            case GraphCommand.WatchGraph watch -> {
+                clients.watch(watch.replyTo(), graph.nanos());
+                replies.send(watch.replyTo(), status());
             }
-        } else {
-            return false;
+            case GraphCommand.GetResult get -> {
+                if (!replies.mayTell() || !results.answer(get.key(), get.replyTo())) {
+                    clients.await(get.key(), get.replyTo(), graph.nanos());
+                }
+            }
         }
-        return true;
+        used();
     }
 
     private static ClientReply reply(WorkflowResets.Plan plan) {

@@ -36,28 +36,24 @@ public final class OperatorReports {
         this.state = graph.state();
     }
 
-    /** Returns false for any other command. */
-    public boolean take(GraphCommand command) {
+    public void take(GraphCommand.Report command) {
         SupervisorHost host = graph.host();
-        if (command instanceof GraphCommand.GetProgram get) {
-            host.reply(
-                    get.replyTo(),
-                    new ClientReply.Program(
-                            state.graph().operationCount() == 0
-                                    ? Optional.empty()
-                                    : Optional.of(state.graph().operationAt(0).program())));
-        } else if (command instanceof GraphCommand.GetListing get) {
-            host.reply(get.replyTo(), new ClientReply.Listed(ListedGraph.of(summary(), Summaries.details(state))));
-        } else if (command instanceof GraphCommand.GetPending get) {
-            host.reply(get.replyTo(), new ClientReply.Pending(PendingReport.of(state)));
-        } else if (command instanceof GraphCommand.NameTasks name) {
-            host.reply(name.replyTo(), keys(name));
-        } else if (command instanceof GraphCommand.DescribeGraph describe) {
-            describe(describe.replyTo());
-        } else {
-            return false;
+        switch (command) {
+            case GraphCommand.GetProgram get ->
+                host.reply(
+                        get.replyTo(),
+                        new ClientReply.Program(
+                                state.graph().operationCount() == 0
+                                        ? Optional.empty()
+                                        : Optional.of(
+                                                state.graph().operationAt(0).program())));
+            case GraphCommand.GetListing get ->
+                host.reply(get.replyTo(), new ClientReply.Listed(ListedGraph.of(summary(), Summaries.details(state))));
+            case GraphCommand.GetPending get ->
+                host.reply(get.replyTo(), new ClientReply.Pending(PendingReport.of(state)));
+            case GraphCommand.NameTasks name -> host.reply(name.replyTo(), keys(name));
+            case GraphCommand.DescribeGraph describe -> describe(describe.replyTo());
         }
-        return true;
     }
 
     private GraphSummary summary() {

@@ -1,28 +1,22 @@
 package io.akkord.core.supervisor.state;
 
-import io.akkord.core.await.ScheduleState;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/**
- * What each event makes of the truth: one line an event says which applier it has. An event without one is refused, so that
- * none is forgotten without a word.
- */
+/** Routes each event to the applier that changes the state for it. */
 final class EventAppliers {
 
     private final GraphTruth truth;
-    private final Map<Class<? extends GraphEvent>, Consumer<GraphEvent>> appliers = new HashMap<>();
     private final Lineage lineage;
     private final SegmentApplier segments;
     private final RowApplier rows;
     private final ResultLocations locations;
     private final FailurePropagation failures;
     private final LifecycleApplier lifecycle;
+    private final Losses losses;
+    private final CompactionReplay compaction;
+    private final RevivalApplier revivals;
 
     EventAppliers(GraphTruth truth) {
         this.truth = truth;
@@ -32,109 +26,9 @@ final class EventAppliers {
         this.segments = new SegmentApplier(truth, lineage, failures);
         this.rows = new RowApplier(truth, locations, lineage, segments);
         this.lifecycle = new LifecycleApplier(truth);
-
-        on(GraphEvent.EpochStarted.class, lifecycle::started);
-        on(GraphEvent.GraphPart.class, segments::part);
-        on(GraphEvent.GraphSubmitted.class, segments::submitted);
-        on(GraphEvent.WorkerSeen.class, truth.workers::seen);
-        on(GraphEvent.WorkerAdopted.class, truth.workers::adopted);
-        on(GraphEvent.TasksDispatched.class, rows::dispatched);
-        on(GraphEvent.TasksCompleted.class, rows::completed);
-        on(GraphEvent.TasksCalled.class, called -> segments.call(called.call(), called.tasks()));
-        on(GraphEvent.GraphCompleted.class, lifecycle::ended);
-    }
-
-    /** Most graphs are small and have none of these events, so they are registered on first use. */
-    private void registerOthers() {
-        Losses losses = new Losses(truth, locations, lineage);
-        CompactionReplay compaction = new CompactionReplay(truth, segments);
-
-        on(GraphEvent.EventsLost.class, lifecycle::lostEvents);
-        on(GraphEvent.TimelineEntered.class, lifecycle::entered);
-        on(GraphEvent.GraphPassivated.class, lifecycle::passivated);
-        on(GraphEvent.GraphCancelled.class, lifecycle::cancelled);
-        on(GraphEvent.GraphPruned.class, lifecycle::pruned);
-        on(GraphEvent.RunBegan.class, lifecycle::runBegan);
-        on(GraphEvent.RunInherited.class, lifecycle::inherited);
-        on(GraphEvent.RunRequested.class, run -> truth.waits.requestRun(run.signal(), run.tasks()));
-
-        on(GraphEvent.GraphExtended.class, segments::extended);
-
-        on(GraphEvent.GraphSealed.class, segments::sealed);
-        on(GraphEvent.CodeAccepted.class, accepted -> truth.code.accept(truth.graph, accepted));
-
-        on(GraphEvent.ResultsRecomputed.class, rows::recomputed);
-        on(GraphEvent.TaskFailed.class, failed -> failures.fail(failed, lineage));
-
-        on(GraphEvent.TaskCancelled.class, cancelled -> failures.cancel(cancelled, lineage));
-        on(GraphEvent.TasksRevived.class, new RevivalApplier(truth, locations, lineage)::revived);
-        on(GraphEvent.TasksRetracted.class, losses::retract);
-        on(
-                GraphEvent.EffectsRecalled.class,
-                recalled -> Arrays.stream(recalled.tasks()).forEach(truth.retries::recalled));
-        on(GraphEvent.ResultsMissing.class, losses::miss);
-        on(GraphEvent.ResultsAdopted.class, losses::adopt);
-        on(GraphEvent.ExecutingDied.class, truth.deaths::record);
-
-        on(GraphEvent.TimersSet.class, set -> truth.waits.setTimers(set.tasks(), set.dueMillis()));
-        on(GraphEvent.SignalReceived.class, signal -> receive(signal, List.of()));
-        on(GraphEvent.TypedSignalReceived.class, typed -> receive(typed.signal(), typed.types()));
-        on(GraphEvent.SignalReturned.class, returned -> truth.waits.returnSignal(returned.task()));
-        on(GraphEvent.RetryScheduled.class, losses::retry);
-        on(GraphEvent.CallLimited.class, limited -> truth.marks.limit(limited.call(), limited.dueMillis()));
-        on(GraphEvent.CallSuspended.class, mark -> truth.marks.suspend(mark.call(), mark.suspended()));
-        on(GraphEvent.CallAbandoned.class, abandoned -> truth.marks.abandon(abandoned.call()));
-        on(GraphEvent.CallEquated.class, equated -> truth.marks.equate(equated.call(), equated.shape()));
-        on(GraphEvent.WorkflowReset.class, reset -> truth.reset(reset.call(), reset.request()));
-        on(GraphEvent.ChoiceMade.class, made -> segments.decide(made.decision()));
-        on(GraphEvent.TasksSkipped.class, skipped -> failures.skip(skipped.tasks(), lineage));
-        on(
-                GraphEvent.CleanUpsRequested.class,
-                wanted -> Arrays.stream(wanted.tasks()).forEach(this::requestCleanUp));
-        on(
-                GraphEvent.CallInterrupted.class,
-                told -> truth.cleanUps.interrupt(
-                        told.call(), truth.calls().id(told.call()).task()));
-        on(GraphEvent.CancelRequested.class, lifecycle::cancelRequested);
-        on(GraphEvent.GraphPaused.class, lifecycle::paused);
-        on(GraphEvent.GraphUnpaused.class, unpaused -> lifecycle.unpaused());
-        on(GraphEvent.SharingSet.class, lifecycle::sharingSet);
-        on(GraphEvent.RetriesExpedited.class, expedited -> truth.retries.expedite(expedited.wallMillis()));
-        on(GraphEvent.CodeReplaced.class, replaced -> {
-            truth.code.replace(truth.graph, replaced.hash());
-            truth.workers.forgetBefore(truth.workers.count());
-        });
-        on(GraphEvent.GraphResumed.class, resumed -> lifecycle.resumed());
-        on(GraphEvent.ValueExposed.class, exposed -> truth.exposed.put(exposed.name(), exposed.value()));
-        on(GraphEvent.SignalTaken.class, taken -> truth.waits.takeSignal(taken.task()));
-        on(GraphEvent.ResultTaken.class, taken -> truth.waits.take(taken.task(), taken.value()));
-        registerSchedule(truth.schedule);
-
-        on(GraphEvent.WorkerLeaving.class, truth.workers::leaving);
-        on(GraphEvent.WorkerLost.class, losses::lose);
-
-        on(GraphEvent.ResultsCarried.class, compaction::carry);
-        on(GraphEvent.GraphRestated.class, compaction::restate);
-    }
-
-    private void registerSchedule(ScheduleState schedule) {
-        on(GraphEvent.ScheduleSet.class, set -> schedule.set(set.times(), set.run(), set.wallMillis()));
-        on(GraphEvent.RunDue.class, due -> schedule.due(due.dueMillis()));
-        on(GraphEvent.RunSubmitted.class, run -> schedule.submitted(run.refusal()));
-        on(GraphEvent.SchedulePoliciesSet.class, set -> schedule.setPolicies(set.overlap(), set.catchUpMillis()));
-        on(GraphEvent.RunsQueued.class, runs -> schedule.queue(runs.dueMillis(), runs.catchUp(), runs.wallMillis()));
-        on(
-                GraphEvent.RunsRequested.class,
-                runs -> schedule.request(runs.request(), runs.dueMillis(), runs.wallMillis()));
-        on(GraphEvent.RunStarted.class, run -> schedule.start(run.dueMillis(), run.wallMillis()));
-        on(
-                GraphEvent.RunsDropped.class,
-                runs -> schedule.drop(runs.cause(), runs.count(), runs.firstMillis(), runs.lastMillis()));
-        on(GraphEvent.ScheduleRewound.class, rewound -> schedule.rewind(rewound.wallMillis()));
-    }
-
-    private <E extends GraphEvent> void on(Class<E> kind, Consumer<E> applier) {
-        appliers.put(kind, event -> applier.accept(kind.cast(event)));
+        this.losses = new Losses(truth, locations, lineage);
+        this.compaction = new CompactionReplay(truth, segments);
+        this.revivals = new RevivalApplier(truth, locations, lineage);
     }
 
     private void requestCleanUp(int vertex) {
@@ -155,30 +49,179 @@ final class EventAppliers {
 
     /** Applies the next event; one that is refused does not count. */
     void apply(GraphEvent event) {
-        Consumer<GraphEvent> applier = applierOf(event.getClass());
-        if (applier == null) {
-            throw new IllegalStateException("no applier is registered for " + event.getClass() + ": add it to "
-                    + EventAppliers.class.getSimpleName());
-        }
         truth.eventNumber++;
         try {
-            applier.accept(event);
+            dispatch(event);
         } catch (IllegalArgumentException refused) {
             truth.eventNumber--;
             throw refused;
         }
     }
 
-    /** Whether there is an applier for this kind of event. */
-    boolean knows(Class<?> kind) {
-        return applierOf(kind) != null;
+    /** A switch tests its labels in order and loads all their classes, so each group has its own. */
+    private void dispatch(GraphEvent event) {
+        switch (event) {
+            case GraphEvent.OfAttempt member -> dispatch(member);
+            case GraphEvent.OfEpoch member -> dispatch(member);
+            case GraphEvent.OfSubmission member -> dispatch(member);
+            case GraphEvent.OfIntervention member -> dispatch(member);
+            case GraphEvent.OfResult member -> dispatch(member);
+            case GraphEvent.OfWorker member -> dispatch(member);
+            case GraphEvent.OfCall member -> dispatch(member);
+            case GraphEvent.OfChoice member -> dispatch(member);
+            case GraphEvent.OfWait member -> dispatch(member);
+            case GraphEvent.OfCode member -> dispatch(member);
+            case GraphEvent.OfControl member -> dispatch(member);
+            case GraphEvent.OfEnd member -> dispatch(member);
+            case GraphEvent.OfSchedule member -> dispatch(member);
+            case GraphEvent.OfHistory member -> dispatch(member);
+        }
     }
 
-    private @Nullable Consumer<GraphEvent> applierOf(Class<?> kind) {
-        if (!appliers.containsKey(kind)) {
-            registerOthers();
+    private void dispatch(GraphEvent.OfAttempt event) {
+        switch (event) {
+            case GraphEvent.TasksDispatched dispatched -> rows.dispatched(dispatched);
+            case GraphEvent.TasksCompleted completed -> rows.completed(completed);
+            case GraphEvent.TasksRetracted retracted -> losses.retract(retracted);
+            case GraphEvent.TaskFailed failed -> failures.fail(failed, lineage);
+            case GraphEvent.RetryScheduled scheduled -> losses.retry(scheduled);
         }
-        return appliers.get(kind);
+    }
+
+    private void dispatch(GraphEvent.OfEpoch event) {
+        switch (event) {
+            case GraphEvent.EpochStarted started -> lifecycle.started(started);
+            case GraphEvent.EventsLost lost -> lifecycle.lostEvents(lost);
+            case GraphEvent.TimelineEntered entered -> lifecycle.entered(entered);
+        }
+    }
+
+    private void dispatch(GraphEvent.OfSubmission event) {
+        switch (event) {
+            case GraphEvent.GraphPart part -> segments.part(part);
+            case GraphEvent.GraphSubmitted submitted -> segments.submitted(submitted);
+            case GraphEvent.GraphExtended extended -> segments.extended(extended);
+            case GraphEvent.GraphSealed sealed -> segments.sealed(sealed);
+        }
+    }
+
+    private void dispatch(GraphEvent.OfIntervention event) {
+        switch (event) {
+            case GraphEvent.EffectsRecalled recalled ->
+                Arrays.stream(recalled.tasks()).forEach(truth.retries::recalled);
+            case GraphEvent.TaskCancelled cancelled -> failures.cancel(cancelled, lineage);
+            case GraphEvent.TasksRevived revived -> revivals.revived(revived);
+            case GraphEvent.RetriesExpedited expedited -> truth.retries.expedite(expedited.wallMillis());
+        }
+    }
+
+    private void dispatch(GraphEvent.OfResult event) {
+        switch (event) {
+            case GraphEvent.ResultsRecomputed recomputed -> rows.recomputed(recomputed);
+            case GraphEvent.ResultsMissing missing -> losses.miss(missing);
+            case GraphEvent.ResultsAdopted adopted -> losses.adopt(adopted);
+        }
+    }
+
+    private void dispatch(GraphEvent.OfWorker event) {
+        switch (event) {
+            case GraphEvent.WorkerSeen seen -> truth.workers.seen(seen);
+            case GraphEvent.WorkerAdopted adopted -> truth.workers.adopted(adopted);
+            case GraphEvent.WorkerLost lost -> losses.lose(lost);
+            case GraphEvent.ExecutingDied died -> truth.deaths.record(died);
+            case GraphEvent.WorkerLeaving leaving -> truth.workers.leaving(leaving);
+        }
+    }
+
+    private void dispatch(GraphEvent.OfCall event) {
+        switch (event) {
+            case GraphEvent.TasksCalled called -> segments.call(called.call(), called.tasks());
+            case GraphEvent.CallLimited limited -> truth.marks.limit(limited.call(), limited.dueMillis());
+            case GraphEvent.CallSuspended mark -> truth.marks.suspend(mark.call(), mark.suspended());
+            case GraphEvent.CallAbandoned abandoned -> truth.marks.abandon(abandoned.call());
+            case GraphEvent.WorkflowReset reset -> truth.reset(reset.call(), reset.request());
+            case GraphEvent.CallEquated equated -> truth.marks.equate(equated.call(), equated.shape());
+            case GraphEvent.CallInterrupted told ->
+                truth.cleanUps.interrupt(
+                        told.call(), truth.calls().id(told.call()).task());
+            case GraphEvent.ValueExposed exposed -> truth.exposed.put(exposed.name(), exposed.value());
+        }
+    }
+
+    private void dispatch(GraphEvent.OfChoice event) {
+        switch (event) {
+            case GraphEvent.ChoiceMade made -> segments.decide(made.decision());
+            case GraphEvent.TasksSkipped skipped -> failures.skip(skipped.tasks(), lineage);
+            case GraphEvent.CleanUpsRequested wanted ->
+                Arrays.stream(wanted.tasks()).forEach(this::requestCleanUp);
+        }
+    }
+
+    private void dispatch(GraphEvent.OfWait event) {
+        switch (event) {
+            case GraphEvent.TimersSet set -> truth.waits.setTimers(set.tasks(), set.dueMillis());
+            case GraphEvent.SignalReceived signal -> receive(signal, List.of());
+            case GraphEvent.TypedSignalReceived typed -> receive(typed.signal(), typed.types());
+            case GraphEvent.SignalReturned returned -> truth.waits.returnSignal(returned.task());
+            case GraphEvent.SignalTaken taken -> truth.waits.takeSignal(taken.task());
+            case GraphEvent.ResultTaken taken -> truth.waits.take(taken.task(), taken.value());
+        }
+    }
+
+    private void dispatch(GraphEvent.OfCode event) {
+        switch (event) {
+            case GraphEvent.CodeAccepted accepted -> truth.code.accept(truth.graph, accepted);
+            case GraphEvent.CodeReplaced replaced -> {
+                truth.code.replace(truth.graph, replaced.hash());
+                truth.workers.forgetBefore(truth.workers.count());
+            }
+        }
+    }
+
+    private void dispatch(GraphEvent.OfControl event) {
+        switch (event) {
+            case GraphEvent.CancelRequested requested -> lifecycle.cancelRequested(requested);
+            case GraphEvent.GraphPaused paused -> lifecycle.paused(paused);
+            case GraphEvent.GraphUnpaused _ -> lifecycle.unpaused();
+            case GraphEvent.SharingSet set -> lifecycle.sharingSet(set);
+            case GraphEvent.GraphPassivated passivated -> lifecycle.passivated(passivated);
+        }
+    }
+
+    private void dispatch(GraphEvent.OfEnd event) {
+        switch (event) {
+            case GraphEvent.GraphResumed _ -> lifecycle.resumed();
+            case GraphEvent.GraphCancelled cancelled -> lifecycle.cancelled(cancelled);
+            case GraphEvent.GraphCompleted completed -> lifecycle.ended(completed);
+        }
+    }
+
+    private void dispatch(GraphEvent.OfSchedule event) {
+        switch (event) {
+            case GraphEvent.ScheduleSet set -> truth.schedule.set(set.times(), set.run(), set.wallMillis());
+            case GraphEvent.RunDue due -> truth.schedule.due(due.dueMillis());
+            case GraphEvent.SchedulePoliciesSet set -> truth.schedule.setPolicies(set.overlap(), set.catchUpMillis());
+            case GraphEvent.RunsQueued runs ->
+                truth.schedule.queue(runs.dueMillis(), runs.catchUp(), runs.wallMillis());
+            case GraphEvent.RunsRequested runs ->
+                truth.schedule.request(runs.request(), runs.dueMillis(), runs.wallMillis());
+            case GraphEvent.RunStarted run -> truth.schedule.start(run.dueMillis(), run.wallMillis());
+            case GraphEvent.RunsDropped runs ->
+                truth.schedule.drop(runs.cause(), runs.count(), runs.firstMillis(), runs.lastMillis());
+            case GraphEvent.ScheduleRewound rewound -> truth.schedule.rewind(rewound.wallMillis());
+            case GraphEvent.RunSubmitted run -> truth.schedule.submitted(run.refusal());
+        }
+    }
+
+    private void dispatch(GraphEvent.OfHistory event) {
+        switch (event) {
+            case GraphEvent.ResultsCarried carried -> compaction.carry(carried);
+            case GraphEvent.GraphRestated restated -> compaction.restate(restated);
+            case GraphEvent.RunBegan began -> lifecycle.runBegan(began);
+            case GraphEvent.RunRequested run -> truth.waits.requestRun(run.signal(), run.tasks());
+            case GraphEvent.RunInherited inherited -> lifecycle.inherited(inherited);
+            case GraphEvent.GraphPruned pruned -> lifecycle.pruned(pruned);
+        }
     }
 
     Lineage lineage() {

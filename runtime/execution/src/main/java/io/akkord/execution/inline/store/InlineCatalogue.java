@@ -106,24 +106,28 @@ public final class InlineCatalogue {
 
     /** Handles a command that is neither for a supervisor nor an upload of code. It must be called in an event of the coordinator. */
     public void handle(GatewayCommand command) {
-        if (command instanceof GatewayCommand.DeleteGraph delete) {
-            requests.delete(delete, (graph, then) -> {
-                journal.freeName(graph);
-                then.run();
-            });
-        } else if (command instanceof GatewayCommand.PruneHistory prune) {
-            requests.prune(prune);
-        } else if (command instanceof GatewayCommand.ListAll list) {
-            requests.listAll(list.replyTo());
-        } else if (command instanceof GatewayCommand.ListIds list) {
-            requests.listIds(list);
-        } else if (command instanceof GatewayCommand.Coordinate coordinate) {
-            arbiter().receive(coordinate);
-        } else if (command instanceof GatewayCommand.AskToLeave leave) {
-            leave.replyTo().tell(new ClientReply.NodeUnknown(List.of()));
-        } else {
-            throw new IllegalArgumentException(
-                    "an inline catalogue cannot handle " + command.getClass().getSimpleName());
+        switch (command) {
+            case GatewayCommand.DeleteGraph delete ->
+                requests.delete(delete, (graph, then) -> {
+                    journal.freeName(graph);
+                    then.run();
+                });
+            case GatewayCommand.PruneHistory prune -> requests.prune(prune);
+            case GatewayCommand.ListAll(var replyTo) -> requests.listAll(replyTo);
+            case GatewayCommand.ListIds list -> requests.listIds(list);
+            case GatewayCommand.Coordinate coordinate -> arbiter().receive(coordinate);
+            case GatewayCommand.AskToLeave(var _, var replyTo) -> replyTo.tell(new ClientReply.NodeUnknown(List.of()));
+            case GatewayCommand.ToGraph _,
+                    GatewayCommand.ConnectBack _,
+                    GatewayCommand.OfferCode _,
+                    GatewayCommand.StoreCode _,
+                    GatewayCommand.Signed _,
+                    GatewayCommand.UseOutbox _,
+                    GatewayCommand.FindStart _,
+                    GatewayCommand.ReadOutbox _,
+                    GatewayCommand.Local _ ->
+                throw new IllegalArgumentException("an inline catalogue cannot handle "
+                        + command.getClass().getSimpleName());
         }
     }
 

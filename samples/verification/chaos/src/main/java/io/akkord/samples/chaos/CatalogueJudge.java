@@ -49,15 +49,21 @@ final class CatalogueJudge {
     }
 
     private void next(long number, CatalogueEvent event) {
-        if (event instanceof CatalogueStarted started) {
-            require(
-                    epoch == 0 || started.epoch() == epoch + 1,
-                    number,
-                    AuditRule.EPOCHS_FOLLOW,
-                    "epoch " + started.epoch() + " follows epoch " + epoch);
-            epoch = started.epoch();
-        } else if (event instanceof CatalogueRestated restated) {
-            epoch = restated.epoch();
+        switch (event) {
+            case CatalogueStarted started -> {
+                require(
+                        epoch == 0 || started.epoch() == epoch + 1,
+                        number,
+                        AuditRule.EPOCHS_FOLLOW,
+                        "epoch " + started.epoch() + " follows epoch " + epoch);
+                epoch = started.epoch();
+            }
+            case CatalogueRestated restated -> epoch = restated.epoch();
+            case CatalogueEvent.GraphOpened _,
+                    CatalogueEvent.GraphClosed _,
+                    CatalogueEvent.GraphForgotten _,
+                    CatalogueEvent.GraphsCharged _,
+                    CatalogueEvent.CatalogueIndexed _ -> {}
         }
     }
 

@@ -39,28 +39,50 @@ public final class Blame {
     }
 
     public void accept(GraphEvent event) {
-        if (event instanceof GraphEvent.WorkerSeen seen) {
-            workers.put(seen.worker(), seen.workerId());
-        } else if (event instanceof GraphEvent.TasksDispatched dispatched) {
-            for (int i = 0; i < dispatched.tasks().length; i++) {
-                Dispatch to = new Dispatch(dispatched.workers()[i], dispatched.tasks()[i]);
-                attempts.put(to, dispatched.attempts()[i]);
-            }
-        } else if (event instanceof GraphEvent.ExecutingDied died) {
-            for (int i = 0; i < died.tasks().length; i++) {
-                checkBegun(died.worker(), died.tasks()[i], died.attempts()[i]);
-            }
-        } else if (event instanceof GraphEvent.TasksRetracted retracted) {
-            for (int task : retracted.tasks()) {
-                checkNotBegun(retracted.worker(), task);
-            }
-        } else if (event instanceof GraphEvent.WorkerLost lost) {
-            for (int i = 0; i < lost.tasks().length; i++) {
-                if (lost.executing()[i] == 1) {
-                    blamed++;
-                    check(lost.worker(), lost.tasks()[i]);
+        switch (event) {
+            case GraphEvent.WorkerSeen(var worker, var workerId, var _) -> workers.put(worker, workerId);
+            case GraphEvent.TasksDispatched dispatched -> {
+                for (int i = 0; i < dispatched.tasks().length; i++) {
+                    Dispatch to =
+                            new Dispatch(dispatched.workers()[i], dispatched.tasks()[i]);
+                    attempts.put(to, dispatched.attempts()[i]);
                 }
             }
+            case GraphEvent.ExecutingDied died -> {
+                for (int i = 0; i < died.tasks().length; i++) {
+                    checkBegun(died.worker(), died.tasks()[i], died.attempts()[i]);
+                }
+            }
+            case GraphEvent.TasksRetracted retracted -> {
+                for (int task : retracted.tasks()) {
+                    checkNotBegun(retracted.worker(), task);
+                }
+            }
+            case GraphEvent.WorkerLost lost -> {
+                for (int i = 0; i < lost.tasks().length; i++) {
+                    if (lost.executing()[i] == 1) {
+                        blamed++;
+                        check(lost.worker(), lost.tasks()[i]);
+                    }
+                }
+            }
+            case GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksCompleted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.WorkerAdopted _,
+                    GraphEvent.WorkerLeaving _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

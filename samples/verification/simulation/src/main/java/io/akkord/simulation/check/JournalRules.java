@@ -106,59 +106,101 @@ public final class JournalRules {
         }
         require(Invariant.RECORDED_ONCE, epoch > 0, () -> event + " before the first epoch");
         require(Invariant.OUTCOME_IS_RIGHT, outcome == null || mayFollowEnd(event), () -> event + " after the end");
-        if (event instanceof GraphEvent.TasksDispatched columns) {
-            for (int i = 0; i < columns.tasks().length; i++) {
-                int worker = columns.workers()[i];
-                require(
-                        Invariant.LEAVING_IS_FREE,
-                        !leaving.get(worker),
-                        () -> "worker " + worker + " is given a task although it leaves");
-                dispatch(columns.tasks()[i], columns.attempts()[i], columns.reasons()[i]);
+        switch (event) {
+            case GraphEvent.TasksDispatched columns -> {
+                for (int i = 0; i < columns.tasks().length; i++) {
+                    int worker = columns.workers()[i];
+                    require(
+                            Invariant.LEAVING_IS_FREE,
+                            !leaving.get(worker),
+                            () -> "worker " + worker + " is given a task although it leaves");
+                    dispatch(columns.tasks()[i], columns.attempts()[i], columns.reasons()[i]);
+                }
             }
-        } else if (event instanceof GraphEvent.TasksCompleted completed) {
-            for (int row = 0; row < completed.completions().count(); row++) {
-                complete(completed.completions(), row);
+            case GraphEvent.TasksCompleted(var _, var completions) -> {
+                for (int row = 0; row < completions.count(); row++) {
+                    complete(completions, row);
+                }
             }
-        } else if (event instanceof GraphEvent.ResultsRecomputed again) {
-            recompute(again);
-        } else if (event instanceof GraphEvent.ResultsMissing missing && missing.worker() == ToWorker.FROM_CHECKPOINT) {
-            Arrays.stream(missing.results()).forEach(durable::clear);
-        } else if (event instanceof GraphEvent.TasksCalled called) {
-            calls.called(called.call());
-        } else if (event instanceof GraphEvent.RetryScheduled retry) {
-            retriedReruns.set(retry.task(), recorded.get(retry.task()));
-        } else if (event instanceof GraphEvent.TaskFailed failure) {
-            fail(failure);
-        } else if (event instanceof GraphEvent.CleanUpsRequested requested) {
-            Arrays.stream(requested.tasks())
-                    .filter(task -> !tasks.calls(task).isEmpty())
-                    .forEach(cancelledBodies::set);
-        } else if (event instanceof GraphEvent.TasksRevived revived) {
-            Arrays.stream(revived.tasks()).filter(task -> task >= 0).forEach(failed::clear);
-        } else if (event instanceof GraphEvent.WorkerSeen seen) {
-            workerIds.put(seen.worker(), seen.workerId());
-        } else if (event instanceof GraphEvent.WorkerLost lost) {
-            attemptsLost += leftUnheard.contains(workerIds.get(lost.worker())) ? 0 : lost.tasks().length;
-        } else if (event instanceof GraphEvent.WorkerLeaving leaver) {
-            leaving.set(leaver.worker());
-        } else if (event instanceof GraphEvent.WorkerAdopted adopted) {
-            leaving.clear(adopted.worker());
-        } else if (event instanceof GraphEvent.GraphCompleted completed) {
-            outcome = completed.outcome();
-        } else if (event instanceof GraphEvent.GraphResumed) {
-            outcome = null;
+            case GraphEvent.ResultsRecomputed again -> recompute(again);
+            case GraphEvent.ResultsMissing(var worker, var results, var _)
+            when worker == ToWorker.FROM_CHECKPOINT -> Arrays.stream(results).forEach(durable::clear);
+            case GraphEvent.TasksCalled(var call, var _) -> calls.called(call);
+            case GraphEvent.RetryScheduled retry -> retriedReruns.set(retry.task(), recorded.get(retry.task()));
+            case GraphEvent.TaskFailed failure -> fail(failure);
+            case GraphEvent.CleanUpsRequested requested ->
+                Arrays.stream(requested.tasks())
+                        .filter(task -> !tasks.calls(task).isEmpty())
+                        .forEach(cancelledBodies::set);
+            case GraphEvent.TasksRevived revived ->
+                Arrays.stream(revived.tasks()).filter(task -> task >= 0).forEach(failed::clear);
+            case GraphEvent.WorkerSeen(var worker, var workerId, var _) -> workerIds.put(worker, workerId);
+            case GraphEvent.WorkerLost lost ->
+                attemptsLost += leftUnheard.contains(workerIds.get(lost.worker())) ? 0 : lost.tasks().length;
+            case GraphEvent.WorkerLeaving(var worker) -> leaving.set(worker);
+            case GraphEvent.WorkerAdopted adopted -> leaving.clear(adopted.worker());
+            case GraphEvent.GraphCompleted completed -> outcome = completed.outcome();
+            case GraphEvent.GraphResumed _ -> outcome = null;
+            case GraphEvent.TasksRetracted _,
+                    GraphEvent.EffectsRecalled _,
+                    GraphEvent.TaskCancelled _,
+                    GraphEvent.RetriesExpedited _,
+                    GraphEvent.ResultsMissing _,
+                    GraphEvent.ResultsAdopted _,
+                    GraphEvent.ExecutingDied _,
+                    GraphEvent.CallLimited _,
+                    GraphEvent.CallSuspended _,
+                    GraphEvent.CallAbandoned _,
+                    GraphEvent.WorkflowReset _,
+                    GraphEvent.CallEquated _,
+                    GraphEvent.CallInterrupted _,
+                    GraphEvent.ValueExposed _,
+                    GraphEvent.ChoiceMade _,
+                    GraphEvent.TasksSkipped _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 
     private void followPause(GraphEvent event) {
-        boolean starts = event instanceof GraphEvent.TasksDispatched
-                || event instanceof GraphEvent.RunDue
-                || event instanceof GraphEvent.RunStarted;
-        require(Invariant.TIME_IS_KEPT, !(paused && starts), () -> event + " while the graph is paused");
-        boolean ends = event instanceof GraphEvent.GraphUnpaused
-                || event instanceof GraphEvent.CancelRequested
-                || event instanceof GraphEvent.GraphCompleted;
-        paused = event instanceof GraphEvent.GraphPaused || (paused && !ends);
+        switch (event) {
+            case GraphEvent.TasksDispatched _, GraphEvent.RunDue _, GraphEvent.RunStarted _ ->
+                require(Invariant.TIME_IS_KEPT, !paused, () -> event + " while the graph is paused");
+            case GraphEvent.GraphPaused _ -> paused = true;
+            case GraphEvent.GraphUnpaused _, GraphEvent.CancelRequested _, GraphEvent.GraphCompleted _ ->
+                paused = false;
+            case GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksCompleted _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.SharingSet _,
+                    GraphEvent.GraphPassivated _,
+                    GraphEvent.GraphResumed _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.ScheduleSet _,
+                    GraphEvent.SchedulePoliciesSet _,
+                    GraphEvent.RunsQueued _,
+                    GraphEvent.RunsRequested _,
+                    GraphEvent.RunsDropped _,
+                    GraphEvent.ScheduleRewound _,
+                    GraphEvent.RunSubmitted _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfHistory _ -> {}
+        }
     }
 
     public boolean isPaused() {
@@ -167,11 +209,35 @@ public final class JournalRules {
 
     /** A failed graph may be resumed. Before that it may get new code, for which it releases its workers and begins a branch. */
     private boolean mayFollowEnd(GraphEvent event) {
-        boolean preparesRetry = event instanceof GraphEvent.GraphResumed
-                || event instanceof GraphEvent.CodeReplaced
-                || (event instanceof GraphEvent.TimelineEntered entered && entered.firstTask() == Timeline.NO_MARK)
-                || event instanceof GraphEvent.WorkerLost;
-        return event instanceof GraphEvent.GraphPruned || (preparesRetry && outcome == GraphStatus.State.FAILED);
+        boolean hasFailed = outcome == GraphStatus.State.FAILED;
+        return switch (event) {
+            case GraphEvent.GraphPruned _ -> true;
+            case GraphEvent.GraphResumed _, GraphEvent.CodeReplaced _, GraphEvent.WorkerLost _ -> hasFailed;
+            case GraphEvent.TimelineEntered entered -> hasFailed && entered.firstTask() == Timeline.NO_MARK;
+            case GraphEvent.EpochStarted _,
+                    GraphEvent.EventsLost _,
+                    GraphEvent.WorkerSeen _,
+                    GraphEvent.WorkerAdopted _,
+                    GraphEvent.ExecutingDied _,
+                    GraphEvent.WorkerLeaving _,
+                    GraphEvent.CodeAccepted _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.GraphCompleted _,
+                    GraphEvent.ResultsCarried _,
+                    GraphEvent.GraphRestated _,
+                    GraphEvent.RunBegan _,
+                    GraphEvent.RunRequested _,
+                    GraphEvent.RunInherited _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfAttempt _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfSchedule _ -> false;
+        };
     }
 
     private void dispatch(int task, int attempt, byte reason) {

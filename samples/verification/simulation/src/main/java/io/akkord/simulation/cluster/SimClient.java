@@ -118,17 +118,27 @@ public final class SimClient {
     }
 
     private void answered(ClientReply reply) {
-        if (reply instanceof ClientReply.Refused refused) {
-            require(
-                    Invariant.NO_TASK_IS_LOST,
-                    hasEnded() || refused.message().contains("parts have arrived"),
-                    () -> "refused: " + refused.message());
-            next(0);
-            return;
-        }
-        if (reply instanceof ClientReply.PartTaken taken) {
-            next(Math.min(taken.next(), parts.size() - 1));
-            return;
+        switch (reply) {
+            case ClientReply.Refused(var message, var _) -> {
+                require(
+                        Invariant.NO_TASK_IS_LOST,
+                        hasEnded() || message.contains("parts have arrived"),
+                        () -> "refused: " + message);
+                next(0);
+                return;
+            }
+            case ClientReply.PartTaken(var next) -> {
+                next(Math.min(next, parts.size() - 1));
+                return;
+            }
+            case ClientReply.Accepted _,
+                    ClientReply.Status _,
+                    ClientReply.Deleted _,
+                    ClientReply.Damaged _,
+                    ClientReply.OfResult _,
+                    ClientReply.Report _,
+                    ClientReply.OfCluster _,
+                    ClientReply.OfOutbox _ -> {}
         }
         segment++;
         request++;

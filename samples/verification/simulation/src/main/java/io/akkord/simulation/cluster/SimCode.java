@@ -121,24 +121,43 @@ final class SimCode {
 
     /** A fact that is durable. */
     void accept(GraphEvent event) {
-        if (event instanceof GraphEvent.CodeAccepted change) {
-            require(Invariant.CODE_IS_ACCEPTED, upgraded, () -> "a change was accepted before there was one");
-            for (int i = 0; i < change.operations().length; i++) {
-                accepted.add(new Accepted(change.operations()[i], change.fingerprints()[i]));
+        switch (event) {
+            case GraphEvent.CodeAccepted(var operations, var fingerprints, var _, var _) -> {
+                require(Invariant.CODE_IS_ACCEPTED, upgraded, () -> "a change was accepted before there was one");
+                for (int i = 0; i < operations.length; i++) {
+                    accepted.add(new Accepted(operations[i], fingerprints[i]));
+                }
             }
-        } else if (event instanceof GraphEvent.CodeReplaced) {
-            formerAttempts = IntStream.range(0, world.tasks().size())
-                    .map(world.journal().rules()::attempt)
-                    .toArray();
-        } else if (event instanceof GraphEvent.TasksCompleted completed) {
-            Completions columns = completed.completions();
-            for (int row = 0; formerAttempts != null && row < columns.count(); row++) {
-                int task = columns.tasks()[row];
-                require(
-                        Invariant.CODE_IS_ACCEPTED,
-                        columns.attempts()[row] > formerAttempts[task],
-                        () -> "task " + task + " is recorded with a result of the code that was replaced");
+            case GraphEvent.CodeReplaced _ ->
+                formerAttempts = IntStream.range(0, world.tasks().size())
+                        .map(world.journal().rules()::attempt)
+                        .toArray();
+            case GraphEvent.TasksCompleted(var _, var completions) -> {
+                Completions columns = completions;
+                for (int row = 0; formerAttempts != null && row < columns.count(); row++) {
+                    int task = columns.tasks()[row];
+                    require(
+                            Invariant.CODE_IS_ACCEPTED,
+                            columns.attempts()[row] > formerAttempts[task],
+                            () -> "task " + task + " is recorded with a result of the code that was replaced");
+                }
             }
+            case GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

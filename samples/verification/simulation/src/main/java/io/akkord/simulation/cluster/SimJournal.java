@@ -63,10 +63,28 @@ public final class SimJournal {
     }
 
     private void cut(GraphEvent event) {
-        if (event instanceof GraphEvent.ResultsCarried carried && carried.cutBefore() > 0) {
-            deleted = (int) carried.cutBefore() - 1;
-        } else if (event instanceof GraphEvent.GraphPruned) {
-            deleted = events.size() - 1;
+        switch (event) {
+            case GraphEvent.ResultsCarried carried
+            when carried.cutBefore() > 0 -> deleted = (int) carried.cutBefore() - 1;
+            case GraphEvent.GraphPruned _ -> deleted = events.size() - 1;
+            case GraphEvent.ResultsCarried _,
+                    GraphEvent.GraphRestated _,
+                    GraphEvent.RunBegan _,
+                    GraphEvent.RunRequested _,
+                    GraphEvent.RunInherited _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfAttempt _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _ -> {}
         }
     }
 

@@ -207,23 +207,53 @@ public final class SimOutside {
     }
 
     private void retryAnswered(ClientReply reply) {
-        if (reply instanceof ClientReply.Refused refused) {
-            require(
-                    Invariant.OUTCOME_IS_RIGHT,
-                    refused.message().equals(CleanUpTable.CLEANED_UP) || world.hasEnded(),
-                    () -> "a retry is refused: " + refused.message());
-            isRetryRefused = true;
-        } else if (reply instanceof ClientReply.Accepted) {
-            failedEpoch = 0;
+        switch (reply) {
+            case ClientReply.Refused(var message, var _) -> {
+                require(
+                        Invariant.OUTCOME_IS_RIGHT,
+                        message.equals(CleanUpTable.CLEANED_UP) || world.hasEnded(),
+                        () -> "a retry is refused: " + message);
+                isRetryRefused = true;
+            }
+            case ClientReply.Accepted _ -> failedEpoch = 0;
+            case ClientReply.PartTaken _,
+                    ClientReply.Status _,
+                    ClientReply.Deleted _,
+                    ClientReply.Damaged _,
+                    ClientReply.OfResult _,
+                    ClientReply.Report _,
+                    ClientReply.OfCluster _,
+                    ClientReply.OfOutbox _ -> {}
         }
     }
 
     /** A fact of a workflow is durable. */
     void accept(GraphEvent event) {
-        if (event instanceof GraphEvent.GraphPruned) {
-            require(Invariant.NAME_PROTECTS, world.hasEnded(), () -> "the history is pruned before its retry");
-        } else if (event instanceof GraphEvent.RetryScheduled) {
-            pauses.retryScheduled();
+        switch (event) {
+            case GraphEvent.GraphPruned _ ->
+                require(Invariant.NAME_PROTECTS, world.hasEnded(), () -> "the history is pruned before its retry");
+            case GraphEvent.RetryScheduled _ -> pauses.retryScheduled();
+            case GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksCompleted _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.ResultsCarried _,
+                    GraphEvent.GraphRestated _,
+                    GraphEvent.RunBegan _,
+                    GraphEvent.RunRequested _,
+                    GraphEvent.RunInherited _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _ -> {}
         }
     }
 

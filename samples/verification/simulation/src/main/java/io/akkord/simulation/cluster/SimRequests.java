@@ -39,12 +39,24 @@ public final class SimRequests {
             SimTrace.log(world, () -> "a client is told " + SimTrace.show(reply));
             world.held().answersClient();
             then.accept(reply);
-            if (reply instanceof ClientReply.Status told) {
-                check(told.status());
-            } else if (reply instanceof ClientReply.Accepted told) {
-                check(told.status());
-            } else if (reply instanceof ClientReply.Described told) {
-                check(told.summary().status());
+            switch (reply) {
+                case ClientReply.Status(var status) -> check(status);
+                case ClientReply.Accepted(var status) -> check(status);
+                case ClientReply.Described(var summary) -> check(summary.status());
+                case ClientReply.Program _,
+                        ClientReply.Listed _,
+                        ClientReply.Outputs _,
+                        ClientReply.Explained _,
+                        ClientReply.TaskStates _,
+                        ClientReply.Pending _,
+                        ClientReply.TaskKeys _,
+                        ClientReply.PartTaken _,
+                        ClientReply.Refused _,
+                        ClientReply.Deleted _,
+                        ClientReply.Damaged _,
+                        ClientReply.OfResult _,
+                        ClientReply.OfCluster _,
+                        ClientReply.OfOutbox _ -> {}
             }
         }));
     }
@@ -93,11 +105,25 @@ public final class SimRequests {
     }
 
     private void checkResult(int task, ClientReply reply) {
-        if (reply instanceof ClientReply.ResultInline || reply instanceof ClientReply.ResultAt) {
-            require(
-                    Invariant.COMMITTED_BEFORE_TOLD,
-                    world.journal().rules().isRecorded(task),
-                    () -> "a client is given the result of task " + task + " before it is recorded");
+        switch (reply) {
+            case ClientReply.ResultInline _, ClientReply.ResultAt _ ->
+                require(
+                        Invariant.COMMITTED_BEFORE_TOLD,
+                        world.journal().rules().isRecorded(task),
+                        () -> "a client is given the result of task " + task + " before it is recorded");
+            case ClientReply.ResultStored _,
+                    ClientReply.ResultFailed _,
+                    ClientReply.ResultMissing _,
+                    ClientReply.ResultCancelled _,
+                    ClientReply.PartTaken _,
+                    ClientReply.Accepted _,
+                    ClientReply.Refused _,
+                    ClientReply.Status _,
+                    ClientReply.Deleted _,
+                    ClientReply.Damaged _,
+                    ClientReply.Report _,
+                    ClientReply.OfCluster _,
+                    ClientReply.OfOutbox _ -> {}
         }
         if (reply instanceof ClientReply.ResultInline inline && world.tasks().growth(task).length == 0) {
             require(

@@ -90,10 +90,10 @@ final class SimWorkerAccess implements WorkerAccess {
 
     private void check(WorkerCommand command) {
         if (command instanceof LocalSupervisorFrame frame) {
-            if (frame.payload() instanceof Payload.Whole whole) {
-                checkMessage(whole.message());
-            } else if (frame.payload() instanceof Payload.Several several) {
-                several.messages().forEach(this::checkMessage);
+            switch (frame.payload()) {
+                case Payload.Whole(var message) -> checkMessage(message);
+                case Payload.Several(var messages) -> messages.forEach(this::checkMessage);
+                case Payload.Piece _ -> {}
             }
         }
     }

@@ -64,10 +64,35 @@ final class SimWorkerLinks implements WorkerNetwork {
         if (taken == null) {
             return;
         }
-        if (taken instanceof ToWorker.Dispatch dispatch) {
-            cluster.world(graph).statistics().accepted(dispatch.tasks().length);
-        } else if (taken instanceof ToWorker.Recorded recorded) {
-            cluster.world(graph).statistics().recorded(recorded.tasks().length);
+        switch (taken) {
+            case ToWorker.Dispatch dispatch -> cluster.world(graph).statistics().accepted(dispatch.tasks().length);
+            case ToWorker.Recorded(var tasks) ->
+                cluster.world(graph).statistics().recorded(tasks.length);
+            case ToWorker.OpenGraph _,
+                    ToWorker.DefineOperations _,
+                    ToWorker.DefineOptions _,
+                    ToWorker.DefineWorkers _,
+                    ToWorker.MoveInputs _,
+                    ToWorker.SupplyInputs _,
+                    ToWorker.Release _,
+                    ToWorker.Cancel _,
+                    ToWorker.Retract _,
+                    ToWorker.HandBack _,
+                    ToWorker.KeepResults _,
+                    ToWorker.MayLeave _,
+                    ToWorker.RemainingWork _,
+                    ToWorker.CloseGraph _,
+                    ToWorker.Answer _,
+                    ToWorker.EarlierTries _,
+                    ToWorker.Recall _,
+                    ToWorker.DefineExchange _,
+                    ToWorker.ForgetExchange _,
+                    ToWorker.FetchInputs _,
+                    ToWorker.Unwanted _,
+                    ToWorker.Yield _,
+                    ToWorker.ReportRetries _,
+                    ToWorker.OpenBranch _,
+                    ToWorker.RecordedDigests _ -> {}
         }
         worker.core().received(graph, taken);
     }

@@ -84,27 +84,28 @@ final class SimHolder {
         LeaseStep step = steps.next();
         run.log(() -> id + ": " + step);
         Consumer<Boolean> next = isChanged -> after(0, isChanged ? this::renew : () -> carryOut(steps, own));
-        if (step instanceof LeaseStep.Found) {
-            ask(() -> run.table.found(own), next);
-        } else if (step instanceof LeaseStep.Enter enter
-                && enter.mustReach().stream().allMatch(row -> reaches(run.holder(row.id())))) {
-            ask(() -> run.table.enter(own, enter.cluster()), next);
-        } else if (step instanceof LeaseStep.Expire expire) {
-            ask(() -> run.table.expire(expire.row()), next);
-        } else {
-            changeGossip(step);
-            next.accept(false);
+        switch (step) {
+            case LeaseStep.Found _ -> ask(() -> run.table.found(own), next);
+            case LeaseStep.Enter(var cluster, var mustReach)
+            when mustReach.stream().allMatch(row -> reaches(run.holder(row.id()))) ->
+                ask(() -> run.table.enter(own, cluster), next);
+            case LeaseStep.Expire(var row) -> ask(() -> run.table.expire(row), next);
+            case LeaseStep.Enter _, LeaseStep.Join _, LeaseStep.Wait _, LeaseStep.Down _, LeaseStep.Resign _ -> {
+                changeGossip(step);
+                next.accept(false);
+            }
         }
     }
 
     private void changeGossip(LeaseStep step) {
-        if (step instanceof LeaseStep.Join join) {
-            join(join.seeds());
-        } else if (step instanceof LeaseStep.Down down) {
-            members.remove(run.holder(down.member()));
-        } else if (step instanceof LeaseStep.Resign) {
-            ask(() -> run.table.release(id), released -> {});
-            run.replace(this, SimRandom.SECOND);
+        switch (step) {
+            case LeaseStep.Join join -> join(join.seeds());
+            case LeaseStep.Down(var member) -> members.remove(run.holder(member));
+            case LeaseStep.Resign _ -> {
+                ask(() -> run.table.release(id), released -> {});
+                run.replace(this, SimRandom.SECOND);
+            }
+            case LeaseStep.Expire _, LeaseStep.Found _, LeaseStep.Enter _, LeaseStep.Wait _ -> {}
         }
     }
 

@@ -44,31 +44,58 @@ public final class RunRecorder {
      * @param wallMillis when it was written, milliseconds since 1970
      */
     public void accept(GraphEvent event, long wallMillis) {
-        if (event instanceof GraphEvent.GraphPart part) {
-            parts.computeIfAbsent(part.sequence(), sequence -> new ByteArrayOutputStream())
-                    .writeBytes(part.bytes());
-        } else if (event instanceof GraphEvent.GraphSubmitted submitted) {
-            options = submitted.options();
-            submittedMicros = submitted.wallMillis() * MICROS_A_MILLI;
-            append(0);
-        } else if (event instanceof GraphEvent.GraphExtended extended) {
-            append(extended.sequence());
-        } else if (event instanceof GraphEvent.TasksCalled) {
-            throw new WorkloadException(
-                    "tasks of the graph wait for others by Session.current(), and the journal does not say how"
-                            + " long they ran between their waits: it cannot be simulated; choose another");
-        } else if (event instanceof GraphEvent.TasksDispatched dispatched) {
-            columns.dispatched(dispatched.tasks(), wallMillis * MICROS_A_MILLI);
-        } else if (event instanceof GraphEvent.TasksCompleted completed) {
-            columns.add(completed.workers(), completed.completions());
-            growth.completed(completed.completions());
-            columns.grow(graph.taskCount());
-        } else if (event instanceof GraphEvent.WorkerAdopted adopted) {
-            slotsByWorker.put(adopted.worker(), adopted.slots());
-        } else if (event instanceof GraphEvent.EpochStarted) {
-            lives++;
-        } else if (event instanceof GraphEvent.GraphCompleted end) {
-            outcome = end.outcome() == GraphStatus.State.COMPLETED ? "" : "ended as " + end.outcome();
+        switch (event) {
+            case GraphEvent.GraphPart part ->
+                parts.computeIfAbsent(part.sequence(), sequence -> new ByteArrayOutputStream())
+                        .writeBytes(part.bytes());
+            case GraphEvent.GraphSubmitted submitted -> {
+                options = submitted.options();
+                submittedMicros = submitted.wallMillis() * MICROS_A_MILLI;
+                append(0);
+            }
+            case GraphEvent.GraphExtended(var sequence, var _, var _) -> append(sequence);
+            case GraphEvent.TasksCalled _ ->
+                throw new WorkloadException(
+                        "tasks of the graph wait for others by Session.current(), and the journal does not say how"
+                                + " long they ran between their waits: it cannot be simulated; choose another");
+            case GraphEvent.TasksDispatched dispatched ->
+                columns.dispatched(dispatched.tasks(), wallMillis * MICROS_A_MILLI);
+            case GraphEvent.TasksCompleted(var workers, var completions) -> {
+                columns.add(workers, completions);
+                growth.completed(completions);
+                columns.grow(graph.taskCount());
+            }
+            case GraphEvent.WorkerAdopted adopted -> slotsByWorker.put(adopted.worker(), adopted.slots());
+            case GraphEvent.EpochStarted _ -> lives++;
+            case GraphEvent.GraphCompleted end ->
+                outcome = end.outcome() == GraphStatus.State.COMPLETED ? "" : "ended as " + end.outcome();
+            case GraphEvent.EventsLost _,
+                    GraphEvent.TimelineEntered _,
+                    GraphEvent.GraphSealed _,
+                    GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.WorkerSeen _,
+                    GraphEvent.WorkerLost _,
+                    GraphEvent.ExecutingDied _,
+                    GraphEvent.WorkerLeaving _,
+                    GraphEvent.CallLimited _,
+                    GraphEvent.CallSuspended _,
+                    GraphEvent.CallAbandoned _,
+                    GraphEvent.WorkflowReset _,
+                    GraphEvent.CallEquated _,
+                    GraphEvent.CallInterrupted _,
+                    GraphEvent.ValueExposed _,
+                    GraphEvent.GraphResumed _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

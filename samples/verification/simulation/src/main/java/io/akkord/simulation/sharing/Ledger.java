@@ -73,17 +73,38 @@ final class Ledger implements ClusterObserver {
     @Override
     public void committed(String name, GraphEvent event) {
         events++;
-        if (event instanceof GraphEvent.TasksCompleted batch) {
-            for (int row = 0; row < batch.completions().count(); row++) {
-                graph(name).recorded(batch.completions().tasks()[row], time.now());
+        switch (event) {
+            case GraphEvent.TasksCompleted(var _, var completions) -> {
+                for (int row = 0; row < completions.count(); row++) {
+                    graph(name).recorded(completions.tasks()[row], time.now());
+                }
             }
-        } else if (event instanceof GraphEvent.TasksRetracted retracted) {
-            retractions += retracted.tasks().length;
-        } else if (event instanceof GraphEvent.GraphPassivated) {
-            passivations++;
-        } else if (event instanceof GraphEvent.GraphCompleted completed) {
-            graph(name).ended(completed.outcome(), time.now());
-            open.remove(graph(name));
+            case GraphEvent.TasksRetracted(var _, var tasks) -> retractions += tasks.length;
+            case GraphEvent.GraphPassivated _ -> passivations++;
+            case GraphEvent.GraphCompleted(var outcome, var _, var _) -> {
+                graph(name).ended(outcome, time.now());
+                open.remove(graph(name));
+            }
+            case GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.CancelRequested _,
+                    GraphEvent.GraphPaused _,
+                    GraphEvent.GraphUnpaused _,
+                    GraphEvent.SharingSet _,
+                    GraphEvent.GraphResumed _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

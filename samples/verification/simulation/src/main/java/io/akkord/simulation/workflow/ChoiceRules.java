@@ -77,21 +77,42 @@ final class ChoiceRules {
 
     /** @param firstNew the first task that the fact has added to the graph, if it has added any */
     void accept(GraphEvent event, int firstNew) {
-        if (event instanceof GraphEvent.ChoiceMade made && made.decision().input() == Decided.CANCELLED) {
-            cleanUpBegins(tasks.path(firstNew) + Parts.GUARDED);
-        } else if (event instanceof GraphEvent.TasksDispatched dispatched) {
-            Arrays.stream(dispatched.tasks()).forEach(this::dispatched);
-        } else if (event instanceof GraphEvent.TaskCancelled cancelled && isSuspending) {
-            suspended.add(cancelled.task());
-            Arrays.stream(cancelled.skipped()).forEach(suspended::add);
-        } else if (event instanceof GraphEvent.RetryScheduled retry) {
-            betweenTries.set(retry.task());
-        } else if (event instanceof GraphEvent.TasksRetracted retracted && journal.isPaused()) {
-            Arrays.stream(retracted.tasks()).forEach(betweenTries::set);
-        } else if (event instanceof GraphEvent.EffectsRecalled recalled) {
-            Arrays.stream(recalled.tasks()).forEach(betweenTries::set);
-        } else if (event instanceof GraphEvent.TasksRevived revived) {
-            Arrays.stream(revived.tasks()).forEach(suspended::remove);
+        switch (event) {
+            case GraphEvent.ChoiceMade(var decision)
+            when decision.input() == Decided.CANCELLED -> cleanUpBegins(tasks.path(firstNew) + Parts.GUARDED);
+            case GraphEvent.TasksDispatched dispatched ->
+                Arrays.stream(dispatched.tasks()).forEach(this::dispatched);
+            case GraphEvent.TaskCancelled(var task, var skipped)
+            when isSuspending -> {
+                suspended.add(task);
+                Arrays.stream(skipped).forEach(suspended::add);
+            }
+            case GraphEvent.RetryScheduled retry -> betweenTries.set(retry.task());
+            case GraphEvent.TasksRetracted retracted
+            when journal.isPaused() -> Arrays.stream(retracted.tasks()).forEach(betweenTries::set);
+            case GraphEvent.EffectsRecalled recalled ->
+                Arrays.stream(recalled.tasks()).forEach(betweenTries::set);
+            case GraphEvent.TasksRevived revived ->
+                Arrays.stream(revived.tasks()).forEach(suspended::remove);
+            case GraphEvent.TasksCompleted _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.TaskCancelled _,
+                    GraphEvent.RetriesExpedited _,
+                    GraphEvent.ChoiceMade _,
+                    GraphEvent.TasksSkipped _,
+                    GraphEvent.CleanUpsRequested _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
         wasResumed |= event instanceof GraphEvent.GraphResumed;
         isSuspending = event instanceof GraphEvent.CallSuspended mark && mark.suspended();

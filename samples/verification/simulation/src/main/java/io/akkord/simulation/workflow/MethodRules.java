@@ -55,23 +55,49 @@ final class MethodRules {
     }
 
     void accept(GraphEvent event) {
-        if (event instanceof GraphEvent.ValueExposed value) {
-            long steps = Value.number(value.value());
-            long before = exposed.getOrDefault(value.name(), 0L);
-            require(
-                    Invariant.EXPOSED_IS_LATEST,
-                    isDeployed || steps >= before,
-                    () -> value.name() + " shows step " + steps + " after step " + before);
-            exposed.put(value.name(), steps);
-        } else if (event instanceof GraphEvent.TasksCompleted completed) {
-            Completions columns = completed.completions();
-            IntStream.range(0, columns.count())
-                    .forEach(row -> completed(new Try(columns.tasks()[row], columns.attempts()[row])));
-        } else if (event instanceof GraphEvent.TasksCalled called) {
-            told.getOrDefault(new Try(called.call().task(), called.call().attempt()), Map.of())
-                    .forEach(this::keep);
-        } else if (event instanceof GraphEvent.GraphResumed) {
-            answers.entrySet().removeIf(each -> each.getValue() instanceof String && !isCompensated(each.getKey()));
+        switch (event) {
+            case GraphEvent.ValueExposed(var name, var value) -> {
+                long steps = Value.number(value);
+                long before = exposed.getOrDefault(name, 0L);
+                require(
+                        Invariant.EXPOSED_IS_LATEST,
+                        isDeployed || steps >= before,
+                        () -> name + " shows step " + steps + " after step " + before);
+                exposed.put(name, steps);
+            }
+            case GraphEvent.TasksCompleted completed -> {
+                Completions columns = completed.completions();
+                IntStream.range(0, columns.count())
+                        .forEach(row -> completed(new Try(columns.tasks()[row], columns.attempts()[row])));
+            }
+            case GraphEvent.TasksCalled(var call, var _) ->
+                told.getOrDefault(new Try(call.task(), call.attempt()), Map.of())
+                        .forEach(this::keep);
+            case GraphEvent.GraphResumed _ ->
+                answers.entrySet().removeIf(each -> each.getValue() instanceof String && !isCompensated(each.getKey()));
+            case GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.CallLimited _,
+                    GraphEvent.CallSuspended _,
+                    GraphEvent.CallAbandoned _,
+                    GraphEvent.WorkflowReset _,
+                    GraphEvent.CallEquated _,
+                    GraphEvent.CallInterrupted _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.GraphCompleted _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

@@ -56,13 +56,41 @@ public final class SignalLedger {
     }
 
     void accept(GraphEvent event) {
-        if (event instanceof GraphEvent.TypedSignalReceived typed) {
-            int number = (int) Value.number(typed.signal().value().inline());
-            require(Invariant.SIGNAL_IS_ONCE, !recorded.get(number), () -> "signal " + number + " is recorded twice");
-            recorded.set(number);
-        } else if (event instanceof GraphEvent.TasksCompleted completed) {
-            Completions columns = completed.completions();
-            IntStream.range(0, columns.count()).forEach(row -> completed(columns.tasks()[row], columns.digests()[row]));
+        switch (event) {
+            case GraphEvent.TypedSignalReceived(var signal, var _) -> {
+                int number = (int) Value.number(signal.value().inline());
+                require(
+                        Invariant.SIGNAL_IS_ONCE,
+                        !recorded.get(number),
+                        () -> "signal " + number + " is recorded twice");
+                recorded.set(number);
+            }
+            case GraphEvent.TasksCompleted completed -> {
+                Completions columns = completed.completions();
+                IntStream.range(0, columns.count())
+                        .forEach(row -> completed(columns.tasks()[row], columns.digests()[row]));
+            }
+            case GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.TimersSet _,
+                    GraphEvent.SignalReceived _,
+                    GraphEvent.SignalReturned _,
+                    GraphEvent.SignalTaken _,
+                    GraphEvent.ResultTaken _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

@@ -26,41 +26,86 @@ public final class TimeRules {
     private long lastDue;
 
     void accept(GraphEvent event) {
-        if (event instanceof GraphEvent.TimersSet set) {
-            for (int i = 0; i < set.tasks().length; i++) {
-                int task = set.tasks()[i];
+        switch (event) {
+            case GraphEvent.TimersSet(var tasks, var dueMillis) -> {
+                for (int i = 0; i < tasks.length; i++) {
+                    int task = tasks[i];
+                    require(
+                            Invariant.TIME_IS_KEPT,
+                            timers.put(task, dueMillis[i]) == null,
+                            () -> "the timer of task " + task + " is set twice");
+                }
+            }
+            case GraphEvent.CallLimited(var call, var _) -> {
                 require(
                         Invariant.TIME_IS_KEPT,
-                        timers.put(task, set.dueMillis()[i]) == null,
-                        () -> "the timer of task " + task + " is set twice");
+                        !limitedCalls.get(call),
+                        () -> "call " + call + " is given a second limit");
+                limitedCalls.set(call);
             }
-        } else if (event instanceof GraphEvent.CallLimited limited) {
-            require(
-                    Invariant.TIME_IS_KEPT,
-                    !limitedCalls.get(limited.call()),
-                    () -> "call " + limited.call() + " is given a second limit");
-            limitedCalls.set(limited.call());
-        } else if (event instanceof GraphEvent.GraphResumed) {
-            // A call that runs again has its whole time again.
-            limitedCalls.clear();
-        } else {
-            followSchedule(event);
+            case GraphEvent.GraphResumed _ -> {
+                // A call that runs again has its whole time again.
+                limitedCalls.clear();
+            }
+            case GraphEvent.TasksCalled _,
+                    GraphEvent.CallSuspended _,
+                    GraphEvent.CallAbandoned _,
+                    GraphEvent.WorkflowReset _,
+                    GraphEvent.CallEquated _,
+                    GraphEvent.CallInterrupted _,
+                    GraphEvent.ValueExposed _,
+                    GraphEvent.SignalReceived _,
+                    GraphEvent.TypedSignalReceived _,
+                    GraphEvent.SignalReturned _,
+                    GraphEvent.SignalTaken _,
+                    GraphEvent.ResultTaken _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.GraphCompleted _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfAttempt _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> followSchedule(event);
         }
     }
 
     private void followSchedule(GraphEvent event) {
-        if (event instanceof GraphEvent.SchedulePoliciesSet set) {
-            overlap = set.overlap();
-        } else if (event instanceof GraphEvent.RunDue due) {
-            queue(due.dueMillis());
-            start(due.dueMillis());
-        } else if (event instanceof GraphEvent.RunsQueued due) {
-            Arrays.stream(due.dueMillis()).forEach(this::queue);
-        } else if (event instanceof GraphEvent.RunsRequested requested) {
-            require(Invariant.RUN_IS_ONCE, requests.add(requested.request()), () -> "a request is recorded twice");
-            Arrays.stream(requested.dueMillis()).forEach(waiting::add);
-        } else if (event instanceof GraphEvent.RunStarted run) {
-            start(run.dueMillis());
+        switch (event) {
+            case GraphEvent.SchedulePoliciesSet set -> overlap = set.overlap();
+            case GraphEvent.RunDue(var dueMillis) -> {
+                queue(dueMillis);
+                start(dueMillis);
+            }
+            case GraphEvent.RunsQueued(var dueMillis, var _, var _) ->
+                Arrays.stream(dueMillis).forEach(this::queue);
+            case GraphEvent.RunsRequested(var request, var dueMillis, var _, var _) -> {
+                require(Invariant.RUN_IS_ONCE, requests.add(request), () -> "a request is recorded twice");
+                Arrays.stream(dueMillis).forEach(waiting::add);
+            }
+            case GraphEvent.RunStarted(var dueMillis, var _) -> start(dueMillis);
+            case GraphEvent.ScheduleSet _,
+                    GraphEvent.RunsDropped _,
+                    GraphEvent.ScheduleRewound _,
+                    GraphEvent.RunSubmitted _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfAttempt _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

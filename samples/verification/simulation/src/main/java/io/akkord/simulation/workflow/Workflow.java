@@ -57,12 +57,36 @@ public final class Workflow implements Tasks {
 
     /** Adds the tasks that a durable fact brings. */
     void accept(GraphEvent event) {
-        if (event instanceof GraphEvent.TasksCalled called) {
-            graph.append(growth.called(called.call(), called.tasks()).segment());
-        } else if (event instanceof GraphEvent.ChoiceMade made) {
-            graph.append(growth.decided(made.decision()).segment());
-        } else if (event instanceof GraphEvent.TasksCompleted completed) {
-            growth.completed(completed.completions());
+        switch (event) {
+            case GraphEvent.TasksCalled(var call, var tasks) ->
+                graph.append(growth.called(call, tasks).segment());
+            case GraphEvent.ChoiceMade(var decision) ->
+                graph.append(growth.decided(decision).segment());
+            case GraphEvent.TasksCompleted(var _, var completions) -> growth.completed(completions);
+            case GraphEvent.RetryScheduled _,
+                    GraphEvent.TasksDispatched _,
+                    GraphEvent.TasksRetracted _,
+                    GraphEvent.TaskFailed _,
+                    GraphEvent.CallLimited _,
+                    GraphEvent.CallSuspended _,
+                    GraphEvent.CallAbandoned _,
+                    GraphEvent.WorkflowReset _,
+                    GraphEvent.CallEquated _,
+                    GraphEvent.CallInterrupted _,
+                    GraphEvent.ValueExposed _,
+                    GraphEvent.TasksSkipped _,
+                    GraphEvent.CleanUpsRequested _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
     }
 

@@ -91,20 +91,37 @@ public final class WorkflowRules {
     }
 
     private void note(GraphEvent event) {
-        if (event instanceof GraphEvent.SignalTaken taken) {
-            served.set(taken.task());
-        } else if (event instanceof GraphEvent.ResultTaken taken) {
-            served.set(taken.task());
-        } else if (event instanceof GraphEvent.SignalReturned returned) {
-            served.clear(returned.task());
-        } else if (event instanceof GraphEvent.GraphResumed) {
-            resumptions++;
-            hasNewFailure = false;
-        } else if (event instanceof GraphEvent.GraphCompleted end && end.outcome() == GraphStatus.State.FAILED) {
-            require(
-                    Invariant.OUTCOME_IS_RIGHT,
-                    hasNewFailure,
-                    () -> "the graph fails, and no task has failed since it began or was resumed");
+        switch (event) {
+            case GraphEvent.SignalTaken(var task) -> served.set(task);
+            case GraphEvent.ResultTaken(var task, var _) -> served.set(task);
+            case GraphEvent.SignalReturned(var task) -> served.clear(task);
+            case GraphEvent.GraphResumed _ -> {
+                resumptions++;
+                hasNewFailure = false;
+            }
+            case GraphEvent.GraphCompleted(var outcome, var _, var _)
+            when outcome == GraphStatus.State.FAILED ->
+                require(
+                        Invariant.OUTCOME_IS_RIGHT,
+                        hasNewFailure,
+                        () -> "the graph fails, and no task has failed since it began or was resumed");
+            case GraphEvent.TimersSet _,
+                    GraphEvent.SignalReceived _,
+                    GraphEvent.TypedSignalReceived _,
+                    GraphEvent.GraphCancelled _,
+                    GraphEvent.GraphCompleted _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfAttempt _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ -> {}
         }
         hasNewFailure |= event instanceof GraphEvent.TaskFailed;
         isTerminated |= event instanceof GraphEvent.GraphCancelled;

@@ -60,10 +60,28 @@ record GraphAnalysis<S extends EventSink>(GraphId graph, Supplier<S> analysis, F
         AtomicReference<S> sink = new AtomicReference<>(analysis.get());
         AtomicBoolean isThere = new AtomicBoolean();
         Optional<Damage> damage = journal.forEach(id, GraphEventSchema.INSTANCE, stored -> {
-            isThere.set(!(stored.event() instanceof GraphEvent.GraphPruned));
-            if (stored.event() instanceof GraphEvent.RunBegan) {
+            isThere.set(true);
+            switch (stored.event()) {
+                case GraphEvent.GraphPruned _ -> isThere.set(false);
                 // A crash may have left the events of the previous run.
-                sink.set(analysis.get());
+                case GraphEvent.RunBegan _ -> sink.set(analysis.get());
+                case GraphEvent.ResultsCarried _,
+                        GraphEvent.GraphRestated _,
+                        GraphEvent.RunRequested _,
+                        GraphEvent.RunInherited _,
+                        GraphEvent.OfEpoch _,
+                        GraphEvent.OfSubmission _,
+                        GraphEvent.OfAttempt _,
+                        GraphEvent.OfIntervention _,
+                        GraphEvent.OfResult _,
+                        GraphEvent.OfWorker _,
+                        GraphEvent.OfCall _,
+                        GraphEvent.OfChoice _,
+                        GraphEvent.OfWait _,
+                        GraphEvent.OfCode _,
+                        GraphEvent.OfControl _,
+                        GraphEvent.OfEnd _,
+                        GraphEvent.OfSchedule _ -> {}
             }
             Objects.requireNonNull(sink.get()).accept(stored.number(), stored.wallMillis(), stored.event());
         });

@@ -106,10 +106,29 @@ final class Analyses {
                         new GraphNotFoundException(explainer.unknown(run.id().value())));
         Json json = ExplanationJson.of(run.id().value(), found);
         run.events(0, at).forEach(stored -> {
-            if (stored.event() instanceof GraphEvent.TaskFailed failed && failed.task() == found.task()) {
-                json.put("failure", thrown(failed.failure()));
-            } else if (stored.event() instanceof GraphEvent.RetryScheduled retry && retry.task() == found.task()) {
-                json.put("failure", thrown(retry.failure()));
+            switch (stored.event()) {
+                case GraphEvent.TaskFailed failed
+                when failed.task() == found.task() -> json.put("failure", thrown(failed.failure()));
+                case GraphEvent.RetryScheduled retry
+                when retry.task() == found.task() -> json.put("failure", thrown(retry.failure()));
+                case GraphEvent.RetryScheduled _,
+                        GraphEvent.TasksDispatched _,
+                        GraphEvent.TasksCompleted _,
+                        GraphEvent.TasksRetracted _,
+                        GraphEvent.TaskFailed _,
+                        GraphEvent.OfEpoch _,
+                        GraphEvent.OfSubmission _,
+                        GraphEvent.OfIntervention _,
+                        GraphEvent.OfResult _,
+                        GraphEvent.OfWorker _,
+                        GraphEvent.OfCall _,
+                        GraphEvent.OfChoice _,
+                        GraphEvent.OfWait _,
+                        GraphEvent.OfCode _,
+                        GraphEvent.OfControl _,
+                        GraphEvent.OfEnd _,
+                        GraphEvent.OfSchedule _,
+                        GraphEvent.OfHistory _ -> {}
             }
         });
         return json;

@@ -56,33 +56,44 @@ final class Events {
     }
 
     private static int[] tasks(GraphEvent event) {
-        if (event instanceof GraphEvent.TasksCompleted completed) {
-            return completed.completions().tasks();
-        } else if (event instanceof GraphEvent.ResultsRecomputed again) {
-            return again.completions().tasks();
-        } else if (event instanceof GraphEvent.TasksDispatched dispatched) {
-            return dispatched.tasks();
-        } else if (event instanceof GraphEvent.TasksRetracted retracted) {
-            return retracted.tasks();
-        } else if (event instanceof GraphEvent.TasksRevived revived) {
-            return revived.tasks();
-        } else if (event instanceof GraphEvent.TasksSkipped skipped) {
-            return skipped.tasks();
-        } else if (event instanceof GraphEvent.TimersSet timers) {
-            return timers.tasks();
-        } else if (event instanceof GraphEvent.WorkerLost lost) {
-            return lost.tasks();
-        } else if (event instanceof GraphEvent.TaskFailed failed) {
-            return new int[] {failed.task()};
-        } else if (event instanceof GraphEvent.RetryScheduled retry) {
-            return new int[] {retry.task()};
-        } else if (event instanceof GraphEvent.TaskCancelled cancelled) {
-            return new int[] {cancelled.task()};
-        } else if (event instanceof GraphEvent.SignalTaken taken) {
-            return new int[] {taken.task()};
-        }
-        return event instanceof GraphEvent.TasksCalled called
-                ? new int[] {called.call().task()}
-                : new int[0];
+        return switch (event) {
+            case GraphEvent.TasksCompleted(var _, var completions) -> completions.tasks();
+            case GraphEvent.ResultsRecomputed(var _, var completions) -> completions.tasks();
+            case GraphEvent.TasksDispatched dispatched -> dispatched.tasks();
+            case GraphEvent.TasksRetracted(var _, var tasks) -> tasks;
+            case GraphEvent.TasksRevived(var tasks) -> tasks;
+            case GraphEvent.TasksSkipped(var tasks) -> tasks;
+            case GraphEvent.TimersSet(var tasks, var _) -> tasks;
+            case GraphEvent.WorkerLost(var _, var tasks, var _) -> tasks;
+            case GraphEvent.TaskFailed failed -> new int[] {failed.task()};
+            case GraphEvent.RetryScheduled retry -> new int[] {retry.task()};
+            case GraphEvent.TaskCancelled(var task, var _) -> new int[] {task};
+            case GraphEvent.SignalTaken(var task) -> new int[] {task};
+            case GraphEvent.EffectsRecalled _,
+                    GraphEvent.RetriesExpedited _,
+                    GraphEvent.ResultsMissing _,
+                    GraphEvent.ResultsAdopted _,
+                    GraphEvent.WorkerSeen _,
+                    GraphEvent.WorkerAdopted _,
+                    GraphEvent.ExecutingDied _,
+                    GraphEvent.WorkerLeaving _,
+                    GraphEvent.ChoiceMade _,
+                    GraphEvent.CleanUpsRequested _,
+                    GraphEvent.SignalReceived _,
+                    GraphEvent.TypedSignalReceived _,
+                    GraphEvent.SignalReturned _,
+                    GraphEvent.ResultTaken _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _,
+                    GraphEvent.OfHistory _ ->
+                event instanceof GraphEvent.TasksCalled called
+                        ? new int[] {called.call().task()}
+                        : new int[0];
+        };
     }
 }

@@ -53,15 +53,40 @@ final class Values {
         Map<String, Named> exposed = new TreeMap<>();
         run.replay(run.history().lastEvent(), (number, millis, event) -> {
             GraphEvent plain = event instanceof GraphEvent.TypedSignalReceived typed ? typed.signal() : event;
-            if (plain instanceof GraphEvent.SignalReceived signal) {
-                signals.addFirst(new Named(
-                        signal.name(),
-                        signal.value().stored() == 0
-                                ? StoredValue.of(signal.value().inline())
-                                : StoredValue.absent(
-                                        "It is too large for the journal. See the task that received it.")));
-            } else if (plain instanceof GraphEvent.ValueExposed value) {
-                exposed.put(value.name(), new Named(value.name(), StoredValue.of(value.value())));
+            switch (plain) {
+                case GraphEvent.SignalReceived(var _, var name, var value, var _) ->
+                    signals.addFirst(new Named(
+                            name,
+                            value.stored() == 0
+                                    ? StoredValue.of(value.inline())
+                                    : StoredValue.absent(
+                                            "It is too large for the journal. See the task that received it.")));
+                case GraphEvent.ValueExposed(var name, var value) ->
+                    exposed.put(name, new Named(name, StoredValue.of(value)));
+                case GraphEvent.TasksCalled _,
+                        GraphEvent.CallLimited _,
+                        GraphEvent.CallSuspended _,
+                        GraphEvent.CallAbandoned _,
+                        GraphEvent.WorkflowReset _,
+                        GraphEvent.CallEquated _,
+                        GraphEvent.CallInterrupted _,
+                        GraphEvent.TimersSet _,
+                        GraphEvent.TypedSignalReceived _,
+                        GraphEvent.SignalReturned _,
+                        GraphEvent.SignalTaken _,
+                        GraphEvent.ResultTaken _,
+                        GraphEvent.OfEpoch _,
+                        GraphEvent.OfSubmission _,
+                        GraphEvent.OfAttempt _,
+                        GraphEvent.OfIntervention _,
+                        GraphEvent.OfResult _,
+                        GraphEvent.OfWorker _,
+                        GraphEvent.OfChoice _,
+                        GraphEvent.OfCode _,
+                        GraphEvent.OfControl _,
+                        GraphEvent.OfEnd _,
+                        GraphEvent.OfSchedule _,
+                        GraphEvent.OfHistory _ -> {}
             }
         });
         return new Values()

@@ -60,8 +60,25 @@ public final class Follower {
 
     /** After a deletion the id is another graph's, and a further run is shown alone. */
     private synchronized void add(StoredEvent<GraphEvent> stored) {
-        if (stored.event() instanceof GraphEvent.GraphPruned || stored.event() instanceof GraphEvent.RunBegan) {
-            run = new Run(id, source.measured());
+        switch (stored.event()) {
+            case GraphEvent.GraphPruned _, GraphEvent.RunBegan _ -> run = new Run(id, source.measured());
+            case GraphEvent.ResultsCarried _,
+                    GraphEvent.GraphRestated _,
+                    GraphEvent.RunRequested _,
+                    GraphEvent.RunInherited _,
+                    GraphEvent.OfEpoch _,
+                    GraphEvent.OfSubmission _,
+                    GraphEvent.OfAttempt _,
+                    GraphEvent.OfIntervention _,
+                    GraphEvent.OfResult _,
+                    GraphEvent.OfWorker _,
+                    GraphEvent.OfCall _,
+                    GraphEvent.OfChoice _,
+                    GraphEvent.OfWait _,
+                    GraphEvent.OfCode _,
+                    GraphEvent.OfControl _,
+                    GraphEvent.OfEnd _,
+                    GraphEvent.OfSchedule _ -> {}
         }
         run.add(stored);
         if (run.bytes() > mostBytes) {

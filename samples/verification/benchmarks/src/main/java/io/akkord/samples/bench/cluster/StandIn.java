@@ -112,15 +112,39 @@ final class StandIn {
         LinkEnd<ToSupervisor, ToWorker> end = link.end();
         for (ToWorker order :
                 end.receive(frame.number(), new Payload.Piece(frame.body(), frame.more()), frame.acknowledged(), now)) {
-            if (order instanceof ToWorker.Dispatch dispatch) {
-                slots.add(frame.graph(), dispatch, now);
-            } else if (order instanceof ToWorker.Retract retract) {
-                end.send(slots.retract(frame.graph(), retract.most()));
-            } else if (order instanceof ToWorker.Yield request) {
-                end.send(slots.yieldTasks(frame.graph(), request));
-            } else if (order instanceof ToWorker.OpenGraph open && !open.anew()) {
-                // A graph that was passivated has left nothing here.
-                end.send(new ToSupervisor.Inventory(new int[0], new long[0], new int[0], new int[0]));
+            switch (order) {
+                case ToWorker.Dispatch dispatch -> slots.add(frame.graph(), dispatch, now);
+                case ToWorker.Retract(var most) -> end.send(slots.retract(frame.graph(), most));
+                case ToWorker.Yield request -> end.send(slots.yieldTasks(frame.graph(), request));
+                case ToWorker.OpenGraph open
+                when !open.anew() -> {
+                    // A graph that was passivated has left nothing here.
+                    end.send(new ToSupervisor.Inventory(new int[0], new long[0], new int[0], new int[0]));
+                }
+                case ToWorker.OpenGraph _,
+                        ToWorker.DefineOperations _,
+                        ToWorker.DefineOptions _,
+                        ToWorker.DefineWorkers _,
+                        ToWorker.MoveInputs _,
+                        ToWorker.SupplyInputs _,
+                        ToWorker.Release _,
+                        ToWorker.Cancel _,
+                        ToWorker.HandBack _,
+                        ToWorker.KeepResults _,
+                        ToWorker.MayLeave _,
+                        ToWorker.RemainingWork _,
+                        ToWorker.Recorded _,
+                        ToWorker.CloseGraph _,
+                        ToWorker.Answer _,
+                        ToWorker.EarlierTries _,
+                        ToWorker.Recall _,
+                        ToWorker.DefineExchange _,
+                        ToWorker.ForgetExchange _,
+                        ToWorker.FetchInputs _,
+                        ToWorker.Unwanted _,
+                        ToWorker.ReportRetries _,
+                        ToWorker.OpenBranch _,
+                        ToWorker.RecordedDigests _ -> {}
             }
         }
         end.flush(now);
