@@ -27,6 +27,12 @@
       <groupId>io.akkord</groupId>
       <artifactId>akkord-storage</artifactId>
     </dependency>
+    <!-- The version that akkord-journal gives programs, because the tests of the schema are here. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-cbor</artifactId>
+      <version>${portable-cbor.version}</version>
+    </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor-testkit-typed_${scala.binary.version}</artifactId>
