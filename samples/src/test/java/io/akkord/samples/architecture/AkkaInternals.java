@@ -4,6 +4,13 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.StringEntry;
+import java.lang.classfile.constantpool.Utf8Entry;
 import java.net.URI;
 import java.util.Optional;
 import java.util.Set;
@@ -12,16 +19,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.Remapper;
 
 /**
  * Finds what the main classes use of the internals of Akka and Scala. It reads every type, member and string that a class
  * file names, including the methods that it overrides, and asks {@link LibraryVisibility} about each.
  */
-final class AkkaInternals extends Remapper {
+final class AkkaInternals {
 
     /** The name of a class in a string, such as an argument of {@code Class.forName} or a line of settings. */
     private static final Pattern CLASS_NAME =
@@ -29,6 +32,9 @@ final class AkkaInternals extends Remapper {
 
     /** The name that scalac generates for a private member, such as {@code akka$actor$Cell$$state}. */
     private static final Pattern MANGLED_NAME = Pattern.compile("(?:akka|scala)\\$[\\w$]*\\$\\$\\w+");
+
+    /** A class of the libraries in a descriptor or a generic signature. */
+    private static final Pattern IN_DESCRIPTOR = Pattern.compile("L((?:akka|scala)/[\\w/$]+)[;<]");
 
     private static final Set<String> OPENS_MEMBERS = Set.of("setAccessible", "trySetAccessible", "privateLookupIn");
 
@@ -57,7 +63,7 @@ final class AkkaInternals extends Remapper {
         Set<String> uses = new TreeSet<>();
         for (JavaClass type : Project.CLASSES) {
             AkkaInternals finder = new AkkaInternals(visibility);
-            read(type.getSource().orElseThrow().getUri()).accept(new ClassRemapper(new ClassWriter(0), finder), 0);
+            finder.search(read(type.getSource().orElseThrow().getUri()));
             if (finder.namesLibrary && finder.opensMembers) {
                 finder.found.add("reflection");
             }
@@ -66,46 +72,55 @@ final class AkkaInternals extends Remapper {
         return uses;
     }
 
-    private static ClassReader read(URI classFile) {
+    private static ClassModel read(URI classFile) {
         try (InputStream in = classFile.toURL().openStream()) {
-            return new ClassReader(in);
+            return ClassFile.of().parse(in.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    @Override
-    public String map(String internalName) {
+    private void search(ClassModel file) {
+        String own = file.thisClass().asInternalName().replace('/', '.');
+        file.methods()
+                .forEach(method -> member(
+                        own,
+                        method.methodName().stringValue(),
+                        method.methodType().stringValue()));
+        file.fields()
+                .forEach(field -> member(
+                        own, field.fieldName().stringValue(), field.fieldType().stringValue()));
+        for (PoolEntry entry : file.constantPool()) {
+            switch (entry) {
+                case ClassEntry type -> named(type.asInternalName());
+                case Utf8Entry text -> IN_DESCRIPTOR.matcher(text).results().forEach(type -> named(type.group(1)));
+                case StringEntry text -> string(text.stringValue());
+                case MemberRefEntry used -> {
+                    opensMembers |= OPENS_MEMBERS.contains(used.name().stringValue());
+                    member(
+                            used.owner().asInternalName().replace('/', '.'),
+                            used.name().stringValue(),
+                            used.type().stringValue());
+                }
+                default -> {}
+            }
+        }
+    }
+
+    private void named(String internalName) {
         String name = internalName.replace('/', '.');
         if (isLibrary(name)) {
             type(load(name).orElseThrow());
         }
-        return internalName;
     }
 
-    /** Is called for the methods that a class declares as well as for those that it calls. */
-    @Override
-    public String mapMethodName(String owner, String name, String descriptor) {
-        opensMembers |= OPENS_MEMBERS.contains(name);
-        return member(owner.replace('/', '.'), name, descriptor);
-    }
-
-    @Override
-    public String mapFieldName(String owner, String name, String descriptor) {
-        return member(owner.replace('/', '.'), name, descriptor);
-    }
-
-    @Override
-    public Object mapValue(Object constant) {
-        if (constant instanceof String text) {
-            MANGLED_NAME.matcher(text).results().forEach(name -> found.add(name.group()));
-            CLASS_NAME
-                    .matcher(text)
-                    .results()
-                    .map(MatchResult::group)
-                    .forEach(name -> load(name).ifPresent(this::type));
-        }
-        return super.mapValue(constant);
+    private void string(String text) {
+        MANGLED_NAME.matcher(text).results().forEach(name -> found.add(name.group()));
+        CLASS_NAME
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .forEach(name -> load(name).ifPresent(this::type));
     }
 
     private void type(Class<?> type) {
@@ -115,9 +130,9 @@ final class AkkaInternals extends Remapper {
         }
     }
 
-    private String member(String owner, String name, String descriptor) {
+    private void member(String owner, String name, String descriptor) {
         if (!isLibrary(owner) && !HEIRS.contains(owner)) {
-            return name;
+            return;
         }
         Stream.of(load(owner).orElseThrow())
                 .flatMap(type -> name.equals("<init>") ? Stream.of(type) : withSupertypes(type))
@@ -131,7 +146,6 @@ final class AkkaInternals extends Remapper {
                         found.add(type.getName() + "#" + name);
                     }
                 });
-        return name;
     }
 
     private static Stream<Class<?>> withSupertypes(Class<?> type) {

@@ -3,16 +3,18 @@ package io.akkord.samples.architecture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.classfile.AttributedElement;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AnnotationNode;
-import org.objectweb.asm.tree.ClassNode;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.reflect.internal.Symbols.Symbol;
 import scala.reflect.runtime.JavaMirrors.JavaMirror;
@@ -33,7 +35,7 @@ final class LibraryVisibility {
     private final JavaMirror mirror =
             new JavaUniverse().runtimeMirror(getClass().getClassLoader());
 
-    private final Map<Class<?>, ClassNode> classFiles = new HashMap<>();
+    private final Map<Class<?>, ClassModel> classFiles = new HashMap<>();
     private final Map<Class<?>, Boolean> internalClasses = new HashMap<>();
 
     boolean isInternal(Class<?> type) {
@@ -45,7 +47,9 @@ final class LibraryVisibility {
             return true;
         }
         Symbol declaring = symbol(type);
-        List<Type> parameters = descriptor.startsWith("(") ? List.of(Type.getArgumentTypes(descriptor)) : List.of();
+        List<ClassDesc> parameters = descriptor.startsWith("(")
+                ? MethodTypeDesc.ofDescriptor(descriptor).parameterList()
+                : List.of();
         // A static method forwards to the companion object.
         return Stream.of(declaring, declaring.companionModule())
                 .flatMap(owner ->
@@ -59,7 +63,7 @@ final class LibraryVisibility {
     }
 
     private boolean judge(Class<?> type) {
-        if (INTERNAL_NAME.matcher(type.getName()).matches() || isMarked(classFile(type).invisibleAnnotations)) {
+        if (INTERNAL_NAME.matcher(type.getName()).matches() || isMarked(classFile(type))) {
             return true;
         }
         for (Symbol symbol = symbol(type); !symbol.isPackageClass(); symbol = symbol.owner()) {
@@ -81,22 +85,24 @@ final class LibraryVisibility {
         return symbol;
     }
 
-    private List<Type> parameters(Symbol member) {
+    private List<ClassDesc> parameters(Symbol member) {
         return CollectionConverters.asJava(member.info().erasure().paramTypes()).stream()
-                .map(type -> Type.getType(mirror.typeToJavaClass(type)))
+                .map(type -> ClassDesc.ofDescriptor(mirror.typeToJavaClass(type).descriptorString()))
                 .toList();
     }
 
     /** Returns whether the member is marked as internal, or nothing if the class does not declare it. */
     private Optional<Boolean> annotations(Class<?> type, String member, String descriptor) {
-        ClassNode file = classFile(type);
+        ClassModel file = classFile(type);
         return Stream.concat(
-                        file.methods.stream()
-                                .filter(method -> method.name.equals(member) && method.desc.equals(descriptor))
-                                .map(method -> isMarked(method.invisibleAnnotations)),
-                        file.fields.stream()
-                                .filter(field -> field.name.equals(member) && field.desc.equals(descriptor))
-                                .map(field -> isMarked(field.invisibleAnnotations)))
+                        file.methods().stream()
+                                .filter(method -> method.methodName().equalsString(member)
+                                        && method.methodType().equalsString(descriptor))
+                                .map(LibraryVisibility::isMarked),
+                        file.fields().stream()
+                                .filter(field -> field.fieldName().equalsString(member)
+                                        && field.fieldType().equalsString(descriptor))
+                                .map(LibraryVisibility::isMarked))
                 .findFirst();
     }
 
@@ -105,21 +111,19 @@ final class LibraryVisibility {
                 .anyMatch(annotation -> annotation.symbol().fullName().startsWith("akka.annotation.Internal"));
     }
 
-    private static boolean isMarked(List<AnnotationNode> annotations) {
-        return annotations != null
-                && annotations.stream()
-                        .anyMatch(each -> INTERNAL_ANNOTATION.matcher(each.desc).matches());
+    private static boolean isMarked(AttributedElement element) {
+        return element.findAttribute(Attributes.runtimeInvisibleAnnotations()).stream()
+                .flatMap(all -> all.annotations().stream())
+                .anyMatch(each -> INTERNAL_ANNOTATION.matcher(each.className()).matches());
     }
 
-    private ClassNode classFile(Class<?> type) {
+    private ClassModel classFile(Class<?> type) {
         return classFiles.computeIfAbsent(type, LibraryVisibility::read);
     }
 
-    private static ClassNode read(Class<?> type) {
-        try (InputStream in = type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
-            ClassNode file = new ClassNode();
-            new ClassReader(in).accept(file, ClassReader.SKIP_CODE);
-            return file;
+    private static ClassModel read(Class<?> type) {
+        try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+            return ClassFile.of().parse(in.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

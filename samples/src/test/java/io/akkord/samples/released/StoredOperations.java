@@ -8,23 +8,24 @@ import io.akkord.stream.internal.plan.Head;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.constantpool.MethodHandleEntry;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.invoke.MethodHandleInfo;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.TreeSet;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.Handle;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
+import java.util.stream.Stream;
 
 /** The operations that the libraries submit, by the names that are stored with graphs: found in their class files. */
 final class StoredOperations {
 
-    private static final String OPERATION = Type.getInternalName(Operation.class);
+    private static final String OPERATION = "L" + Operation.class.getName().replace('.', '/');
     private static final StableNames NAMES = new StableNames(StoredOperations.class.getClassLoader());
 
     private StoredOperations() {}
@@ -35,7 +36,7 @@ final class StoredOperations {
         for (JavaClass type : Classes.ofLibraries()) {
             try (InputStream file =
                     type.getSource().orElseThrow().getUri().toURL().openStream()) {
-                new ClassReader(file).accept(references(lines), ClassReader.SKIP_DEBUG);
+                references(ClassFile.of().parse(file.readAllBytes())).forEach(lines::add);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -43,21 +44,20 @@ final class StoredOperations {
         return lines;
     }
 
-    private static ClassVisitor references(Collection<String> lines) {
-        return new ClassVisitor(Opcodes.ASM9) {
-            @Override
-            public MethodVisitor visitMethod(int access, String name, String type, String generic, String[] thrown) {
-                return new MethodVisitor(Opcodes.ASM9) {
-                    @Override
-                    public void visitInvokeDynamicInsn(String method, String type, Handle maker, Object... arguments) {
-                        if (Type.getReturnType(type).getDescriptor().startsWith("L" + OPERATION)) {
-                            Handle called = (Handle) arguments[1];
-                            lines.add(line(called.getOwner(), called.getName(), called.getDesc(), called.getTag()));
-                        }
-                    }
-                };
-            }
-        };
+    private static Stream<String> references(ClassModel type) {
+        return type.methods().stream()
+                .flatMap(method -> method.code().stream())
+                .flatMap(CodeModel::elementStream)
+                .filter(InvokeDynamicInstruction.class::isInstance)
+                .map(InvokeDynamicInstruction.class::cast)
+                .filter(site ->
+                        site.typeSymbol().returnType().descriptorString().startsWith(OPERATION))
+                .map(site -> (MethodHandleEntry)
+                        site.invokedynamic().bootstrap().arguments().get(1))
+                .map(called -> line(
+                                called.reference().owner().asInternalName(),
+                                called.reference().name().stringValue(),
+                                called.reference().type().stringValue(), called.kind()));
     }
 
     private static String line(String owner, String method, String descriptor, int kind) {
@@ -100,7 +100,7 @@ final class StoredOperations {
                                 ? MethodHandleInfo.REF_invokeInterface
                                 : MethodHandleInfo.REF_invokeVirtual;
                 if (operations.contains(
-                        line(type.getName(), method.getName(), Type.getMethodDescriptor(method), kind))) {
+                        line(type.getName(), method.getName(), MethodType.methodType(method.getReturnType(), method.getParameterTypes()).descriptorString(), kind))) {
                     Arrays.stream(method.getGenericParameterTypes()).forEach(shapes::with);
                 }
             }

@@ -35,25 +35,26 @@ final class Concatenation {
         this.steps = steps;
     }
 
-    static void normalize(Steps steps, ClassFile file) {
+    static void normalize(Steps steps) {
         for (int at = 0; at < steps.size(); at++) {
             if (steps.get(at) instanceof Step.Dynamic dynamic
                     && dynamic.site()
                             .bootstrap()
                             .is("java/lang/invoke/StringConcatFactory", "makeConcatWithConstants")) {
-                new Concatenation(steps).ofCallSite(at, dynamic.site(), file);
+                new Concatenation(steps).ofCallSite(at, dynamic.site());
             } else if (steps.get(at).equals(DUPLICATE) && steps.before(at).equals(Steps.creation(BUILDER))) {
                 new Concatenation(steps).ofBuilder(at - 1);
             }
         }
     }
 
-    private void ofCallSite(int at, ClassFile.CallSite site, ClassFile file) {
+    private void ofCallSite(int at, ClassFile.CallSite site) {
         List<String> types = Descriptors.arguments(site.descriptor());
         int words = steps.untouched(at);
         int operand = 0;
         int constant = 1;
-        for (char each : ((String) file.literal(site.arguments()[0]).orElseThrow()).toCharArray()) {
+        for (char each :
+                ((String) ClassFile.literal(site.arguments().getFirst()).orElseThrow()).toCharArray()) {
             if (each == OPERAND) {
                 String type = types.get(operand++);
                 words += Descriptors.words(type);
@@ -64,7 +65,7 @@ final class Concatenation {
                 addOperand(end, type);
             } else if (each != CONSTANT) {
                 constantPart.append(each);
-            } else if (file.literal(site.arguments()[constant++]).orElse(0) instanceof String text) {
+            } else if (ClassFile.literal(site.arguments().get(constant++)).orElse(0) instanceof String text) {
                 constantPart.append(text);
             } else {
                 return;

@@ -113,7 +113,7 @@ final class EnumSwitches {
                     .ifPresent(owner -> owner.methods().stream()
                             .filter(method ->
                                     Stream.of("<clinit>", table.name()).anyMatch(method.name()::equals))
-                            .forEach(method -> readTable(StepReader.read(owner, method), table.name(), names)));
+                            .forEach(method -> readTable(StepReader.read(method), table.name(), names)));
             return names;
         });
     }

@@ -30,15 +30,14 @@ public record Handover(Call call, int local, boolean isReceiver) {
                 file,
                 creation.caller(),
                 (nodes, value) -> value instanceof ValueFlow.Result(int node)
-                        && callOf(file, creation.caller(), nodes.get(node).step())
-                                .equals(Optional.of(creation)));
+                        && callOf(creation.caller(), nodes.get(node).step()).equals(Optional.of(creation)));
     }
 
     private static List<Handover> find(ClassFile file, String method, BiPredicate<List<Node>, Object> isSource) {
         List<Node> nodes = nodesOf(file, method);
         List<Handover> found = new ArrayList<>();
         for (Node node : nodes) {
-            callOf(file, method, node.step()).ifPresent(call -> {
+            callOf(method, node.step()).ifPresent(call -> {
                 for (int word = 0; word < node.operands().size(); word++) {
                     Set<Object> origins = new HashSet<>();
                     addOrigins(nodes, node.operands().get(word), origins);
@@ -54,18 +53,18 @@ public record Handover(Call call, int local, boolean isReceiver) {
     private static List<Node> nodesOf(ClassFile file, String method) {
         try {
             return file.methods().stream()
-                    .filter(each -> method.equals(each.name() + each.descriptor()))
+                    .filter(each -> method.equals(each.signature()))
                     .findFirst()
-                    .map(each -> ValueFlow.of(StepReader.read(file, each), each.locals()))
+                    .map(each -> ValueFlow.of(StepReader.read(each), each.code().maxLocals()))
                     .orElse(List.of());
         } catch (UnusualCodeException _) {
             return List.of();
         }
     }
 
-    private static Optional<Call> callOf(ClassFile file, String caller, Step step) {
+    private static Optional<Call> callOf(String caller, Step step) {
         return switch (step) {
-            case Step.Dynamic dynamic -> file.call(caller, dynamic.site());
+            case Step.Dynamic dynamic -> dynamic.site().asCall(caller);
             case Step.Access access
             when access.member().descriptor().startsWith("(") ->
                 Optional.of(access.member().calledBy(caller, ""));

@@ -52,7 +52,7 @@ public final class MethodHashes {
         this.file = file;
         this.isLambda = isLambda;
         this.form = form;
-        file.methods().forEach(method -> methods.put(method.name() + method.descriptor(), method));
+        file.methods().forEach(method -> methods.put(method.signature(), method));
     }
 
     /**
@@ -105,6 +105,7 @@ public final class MethodHashes {
 
     /** The lambdas that have this descriptor, in the order of their source lines. */
     public Stream<Lambda> lambdas(String descriptor) {
+        String source = file.sourceFile();
         return methods.values().stream()
                 .filter(method ->
                         isLambda.test(method.name()) && method.descriptor().equals(descriptor))
@@ -112,9 +113,7 @@ public final class MethodHashes {
                 .map(method -> new Lambda(
                         method.name(),
                         Modifier.isStatic(method.flags()),
-                        method.line() == 0 || file.sourceFile().isEmpty()
-                                ? method.name()
-                                : file.sourceFile() + ":" + method.line()));
+                        method.line() == 0 || source.isEmpty() ? method.name() : source + ":" + method.line()));
     }
 
     private long hashOf(Stream<String> some) {

@@ -4,7 +4,6 @@ import io.akkord.execution.bytecode.ClassFile.CallSite;
 import io.akkord.execution.bytecode.ClassFile.Member;
 import io.akkord.execution.bytecode.ClassFile.OwnMembers;
 import java.lang.reflect.Modifier;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -38,13 +37,13 @@ final class NormalForm {
 
     String text(ClassFile.Method method, OwnMembers own) {
         try {
-            Steps steps = StepReader.read(file, method);
-            Concatenation.normalize(steps, file);
+            Steps steps = StepReader.read(method);
+            Concatenation.normalize(steps);
             switches.normalize(steps);
             normalizeNullChecks(steps);
             return (method.flags() & (Modifier.STATIC | Modifier.SYNCHRONIZED))
                     + method.descriptor()
-                    + FlowText.of(ValueFlow.of(steps, method.locals()), step -> text(step, own));
+                    + FlowText.of(ValueFlow.of(steps, method.code().maxLocals()), step -> text(step, own));
         } catch (UnusualCodeException unusual) {
             return Instructions.text(method, constant -> file.text(constant, own));
         }
@@ -82,8 +81,8 @@ final class NormalForm {
     }
 
     private String text(CallSite site, OwnMembers own) {
-        List<String> arguments = Arrays.stream(site.arguments())
-                .mapToObj(constant -> file.text(constant, own))
+        List<String> arguments = site.arguments().stream()
+                .map(constant -> file.text(constant, own))
                 .toList();
         if (site.bootstrap().owner().equals("java/lang/invoke/LambdaMetafactory")) {
             arguments = ofLambda(arguments);

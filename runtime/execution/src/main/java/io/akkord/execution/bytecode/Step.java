@@ -2,6 +2,7 @@ package io.akkord.execution.bytecode;
 
 import io.akkord.execution.bytecode.ClassFile.CallSite;
 import io.akkord.execution.bytecode.ClassFile.Member;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -137,7 +138,7 @@ sealed interface Step {
     record Dynamic(CallSite site, int pops, int pushes) implements Step {}
 
     /** Loads a constant of the pool that has to be resolved, such as a class. */
-    record Resolve(int constant, int pushes) implements Step {}
+    record Resolve(PoolEntry constant, int pushes) implements Step {}
 
     /** Any other instruction, which its text describes completely. */
     record Compute(String text, int pops, int pushes, boolean mayThrow) implements Step {}

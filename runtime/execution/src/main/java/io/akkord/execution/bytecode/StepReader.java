@@ -2,222 +2,194 @@ package io.akkord.execution.bytecode;
 
 import io.akkord.execution.bytecode.ClassFile.CallSite;
 import io.akkord.execution.bytecode.ClassFile.Member;
+import io.akkord.execution.bytecode.Step.Compute;
 import io.akkord.execution.bytecode.Step.Constant;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.Label;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.instruction.ArrayLoadInstruction;
+import java.lang.classfile.instruction.ArrayStoreInstruction;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.ConstantInstruction.LoadConstantInstruction;
+import java.lang.classfile.instruction.ConvertInstruction;
+import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.IncrementInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.LookupSwitchInstruction;
+import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.classfile.instruction.NewMultiArrayInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.NewPrimitiveArrayInstruction;
+import java.lang.classfile.instruction.NewReferenceArrayInstruction;
+import java.lang.classfile.instruction.NopInstruction;
+import java.lang.classfile.instruction.OperatorInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.classfile.instruction.StackInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
+import java.lang.classfile.instruction.SwitchCase;
+import java.lang.classfile.instruction.TableSwitchInstruction;
+import java.lang.classfile.instruction.ThrowInstruction;
+import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.IntUnaryOperator;
 
-/** Decodes the instructions of a method into steps. The numbers are the opcodes of the JVM specification, chapter 7. */
+/** Turns the instructions of a method into steps. The text of a {@link Step.Compute} is hashed, and begins with the opcode. */
 final class StepReader {
 
-    /** From {@code aconst_null} to {@code dconst_1}. */
-    private static final List<Object> CONSTANTS = List.of(
-            Constant.Special.NULL,
-            -1,
-            0,
-            1,
-            2,
-            3,
-            4,
-            5,
-            0L,
-            1L,
-            Float.floatToIntBits(0),
-            Float.floatToIntBits(1),
-            Float.floatToIntBits(2),
-            Double.doubleToLongBits(0),
-            Double.doubleToLongBits(1));
+    private final Instructions instructions;
 
-    /** From {@code pop} to {@code swap}: the number of popped words, and then those that are pushed. */
-    private static final List<String> SHUFFLES =
-            List.of("1", "2", "100", "2101", "32012", "20101", "312012", "4230123", "210");
-
-    /** The words that the instructions from {@code iadd} to {@code dcmpg} pop and push. */
-    private static final String POPS =
-            "2424".repeat(5) + "1212" + "232323" + "242424" + "0" + "111222111222111" + "42244";
-
-    private static final String PUSHES = "1212".repeat(6) + "121212" + "121212" + "0" + "212112122121111" + "11111";
-
-    /** The words of an int, a long, a float, a double, a reference, a byte, a char and a short. */
-    private static final String WORDS = "12121111";
-
-    private static final Set<Integer> DIVISIONS = Set.of(108, 109, 112, 113);
-    private static final List<String> TESTS = List.of("==", "<", ">");
-
-    private final ClassFile file;
-    private final ByteBuffer code;
-    private final IntUnaryOperator places;
-
-    private StepReader(ClassFile file, ByteBuffer code, IntUnaryOperator places) {
-        this.file = file;
-        this.code = code;
-        this.places = places;
+    private StepReader(Instructions instructions) {
+        this.instructions = instructions;
     }
 
     /** @throws UnusualCodeException if the method has a subroutine */
-    static Steps read(ClassFile file, ClassFile.Method method) {
-        ByteBuffer code = ByteBuffer.wrap(method.code());
-        int[] starts = Instructions.starts(code);
-        IntUnaryOperator places = Instructions.places(code, starts);
-        List<Steps.Handler> handlers = new ArrayList<>();
-        int[] table = method.handlers();
-        for (int i = 0; i < table.length; i += 4) {
-            handlers.add(new Steps.Handler(
-                    places.applyAsInt(table[i]),
-                    places.applyAsInt(table[i + 1]),
-                    places.applyAsInt(table[i + 2]),
-                    table[i + 3] == 0 ? "java/lang/Throwable" : file.nameOf(table[i + 3])));
-        }
+    static Steps read(ClassFile.Method method) {
+        StepReader reader = new StepReader(new Instructions(method.code()));
         return new Steps(
-                Arrays.stream(starts)
-                        .mapToObj(new StepReader(file, code, places)::step)
-                        .toList(),
-                handlers);
+                reader.instructions.all().stream().map(reader::step).toList(),
+                method.code().exceptionHandlers().stream().map(reader::handler).toList());
     }
 
-    private Step step(int at) {
-        int opcode = unsigned(at);
-        if (opcode <= 20) {
-            return opcode == 0 ? Step.Shuffle.NOTHING : constant(opcode, at);
-        } else if (opcode <= 86) {
-            return loadOrStore(opcode, at);
-        } else if (opcode <= 95) {
-            List<Integer> digits = SHUFFLES.get(opcode - 87)
-                    .chars()
-                    .mapToObj(digit -> digit - '0')
-                    .toList();
-            return new Step.Shuffle(digits.get(0), digits.subList(1, digits.size()));
-        } else if (opcode == 132) {
-            return new Step.Increment(unsigned(at + 1), code.get(at + 2));
-        } else if (opcode <= 152) {
-            return new Step.Compute(
-                    String.valueOf(opcode),
-                    digit(POPS, opcode - 96),
-                    digit(PUSHES, opcode - 96),
-                    DIVISIONS.contains(opcode));
-        }
-        return opcode <= 177 || opcode >= 198 ? control(opcode, at) : onObjects(opcode, at);
+    private Steps.Handler handler(ExceptionCatch entry) {
+        return new Steps.Handler(
+                instructions.at(entry.tryStart()),
+                instructions.at(entry.tryEnd()),
+                instructions.at(entry.handler()),
+                entry.catchType().map(ClassEntry::asInternalName).orElse("java/lang/Throwable"));
     }
 
-    private Step constant(int opcode, int at) {
-        if (opcode <= 15) {
-            Object value = CONSTANTS.get(opcode - 1);
-            return new Constant(value, value instanceof Long ? 2 : 1);
-        } else if (opcode <= 17) {
-            return new Constant(opcode == 16 ? (int) code.get(at + 1) : (int) code.getShort(at + 1), 1);
-        }
-        int constant = opcode == 18 ? unsigned(at + 1) : code.getChar(at + 1);
-        int words = opcode == 20 ? 2 : 1;
-        return file.literal(constant)
-                .<Step>map(value -> new Constant(value, words))
-                .orElseGet(() -> new Step.Resolve(constant, words));
-    }
-
-    private Step loadOrStore(int opcode, int at) {
-        boolean loads = opcode < 54;
-        int form = opcode - (loads ? 21 : 54);
-        if (form >= 25) {
-            int words = digit(WORDS, form - 25);
-            return new Step.Compute(String.valueOf(opcode), loads ? 2 : 2 + words, loads ? words : 0, true);
-        }
-        return form < 5 ? local(loads, form, unsigned(at + 1)) : local(loads, (form - 5) / 4, (form - 5) % 4);
-    }
-
-    private static Step local(boolean loads, int type, int local) {
-        return loads ? new Step.Load(local, digit(WORDS, type)) : new Step.Store(local, digit(WORDS, type));
-    }
-
-    private Step control(int opcode, int at) {
-        return switch (opcode) {
-            case 153, 154, 155, 156, 157, 158 -> branch(opcode - 153, List.of(Constant.ZERO), at);
-            case 159, 160, 161, 162, 163, 164 -> branch(opcode - 159, List.of(), at);
-            case 165, 166 -> branch(opcode - 165, List.of(), at);
-            case 198, 199 -> branch(opcode - 198, List.of(Constant.NULL), at);
-            case 167 -> new Step.Jump(places.applyAsInt(at + code.getShort(at + 1)));
-            case 200 -> new Step.Jump(places.applyAsInt(at + code.getInt(at + 1)));
-            case 170, 171 -> cases(opcode == 170, at);
-            case 172, 173, 174, 175, 176 -> new Step.Exit(false, digit(WORDS, opcode - 172));
-            case 177 -> new Step.Exit(false, 0);
+    private Step step(Instruction instruction) {
+        String opcode = String.valueOf(instruction.opcode().bytecode());
+        return switch (instruction) {
+            case NopInstruction _ -> Step.Shuffle.NOTHING;
+            case ConstantInstruction constant -> constant(constant);
+            case LoadInstruction load ->
+                new Step.Load(load.slot(), load.typeKind().slotSize());
+            case StoreInstruction store ->
+                new Step.Store(store.slot(), store.typeKind().slotSize());
+            case IncrementInstruction increment -> new Step.Increment(increment.slot(), increment.constant());
+            case ArrayLoadInstruction load ->
+                new Compute(opcode, 2, load.typeKind().slotSize(), true);
+            case ArrayStoreInstruction store ->
+                new Compute(opcode, 2 + store.typeKind().slotSize(), 0, true);
+            case StackInstruction stack -> shuffle(stack.opcode());
+            case OperatorInstruction operator -> operator(operator, opcode);
+            case ConvertInstruction convert ->
+                new Compute(
+                        opcode, convert.fromType().slotSize(), convert.toType().slotSize(), false);
+            case BranchInstruction branch -> branch(branch.opcode(), instructions.at(branch.target()));
+            case TableSwitchInstruction table -> cases(table.cases(), table.defaultTarget());
+            case LookupSwitchInstruction lookup -> cases(lookup.cases(), lookup.defaultTarget());
+            case ReturnInstruction exit -> new Step.Exit(false, exit.typeKind().slotSize());
+            case ThrowInstruction _ -> new Step.Exit(true, 1);
+            case FieldInstruction field -> field(field);
+            case InvokeInstruction call -> call(call);
+            case InvokeDynamicInstruction site -> dynamic(CallSite.of(site));
+            case NewObjectInstruction creation ->
+                Steps.creation(creation.className().asInternalName());
+            case NewPrimitiveArrayInstruction array ->
+                new Compute(opcode + " " + array.typeKind().newarrayCode(), 1, 1, true);
+            case NewReferenceArrayInstruction array ->
+                new Compute(opcode + " " + array.componentType().asInternalName(), 1, 1, true);
+            case NewMultiArrayInstruction array ->
+                new Compute(opcode + " " + array.arrayType().asInternalName(), array.dimensions(), 1, true);
+            case TypeCheckInstruction check ->
+                new Compute(opcode + " " + check.type().asInternalName(), 1, 1, true);
+            case MonitorInstruction _ -> new Compute(opcode, 1, 0, true);
             default -> throw new UnusualCodeException();
         };
     }
 
-    /** Each test is followed by its negation. */
-    private Step branch(int test, List<Constant> against, int at) {
-        return new Step.Branch(
-                TESTS.get(test / 2), against, test % 2 == 1, places.applyAsInt(at + code.getShort(at + 1)));
-    }
-
-    private Step cases(boolean isTable, int at) {
-        int first = (at + 4) & ~3;
-        int count = isTable ? code.getInt(first + 8) - code.getInt(first + 4) + 1 : code.getInt(first + 4);
-        SortedMap<String, Integer> cases = new TreeMap<>();
-        for (int i = 0; i < count; i++) {
-            int key = isTable ? code.getInt(first + 4) + i : code.getInt(first + 8 + 8 * i);
-            cases.put(String.valueOf(key), places.applyAsInt(at + code.getInt(first + 12 + (isTable ? 4 : 8) * i)));
+    private static Step constant(ConstantInstruction constant) {
+        int words = constant.typeKind().slotSize();
+        if (constant instanceof LoadConstantInstruction load) {
+            return ClassFile.literal(load.constantEntry())
+                    .<Step>map(value -> new Constant(value, words))
+                    .orElseGet(() -> new Step.Resolve(load.constantEntry(), words));
         }
-        return new Step.Switch(cases, places.applyAsInt(at + code.getInt(first)));
+        return new Constant(ClassFile.literal(constant.constantValue()).orElse(Constant.Special.NULL), words);
     }
 
-    private Step onObjects(int opcode, int at) {
+    private static Step shuffle(Opcode opcode) {
         return switch (opcode) {
-            case 178, 179, 180, 181 -> field(opcode, file.member(code.getChar(at + 1)));
-            case 182, 185 -> call("virtual", 1, at);
-            case 183 -> call("special", 1, at);
-            case 184 -> call("static", 0, at);
-            case 186 -> dynamic(file.callSite(code.getChar(at + 1)));
-            case 187 -> Steps.creation(file.nameOf(code.getChar(at + 1)));
-            case 188 -> new Step.Compute("188 " + unsigned(at + 1), 1, 1, true);
-            case 189, 192, 193 -> new Step.Compute(opcode + " " + file.nameOf(code.getChar(at + 1)), 1, 1, true);
-            case 190 -> new Step.Compute("190", 1, 1, true);
-            case 191 -> new Step.Exit(true, 1);
-            case 194, 195 -> new Step.Compute(String.valueOf(opcode), 1, 0, true);
-            case 196 -> wide(unsigned(at + 1), code.getChar(at + 2), at);
-            default -> new Step.Compute("197 " + file.nameOf(code.getChar(at + 1)), unsigned(at + 3), 1, true);
+            case POP -> new Step.Shuffle(1, List.of());
+            case POP2 -> new Step.Shuffle(2, List.of());
+            case DUP -> new Step.Shuffle(1, List.of(0, 0));
+            case DUP_X1 -> new Step.Shuffle(2, List.of(1, 0, 1));
+            case DUP_X2 -> new Step.Shuffle(3, List.of(2, 0, 1, 2));
+            case DUP2 -> new Step.Shuffle(2, List.of(0, 1, 0, 1));
+            case DUP2_X1 -> new Step.Shuffle(3, List.of(1, 2, 0, 1, 2));
+            case DUP2_X2 -> new Step.Shuffle(4, List.of(2, 3, 0, 1, 2, 3));
+            case SWAP -> new Step.Shuffle(2, List.of(1, 0));
+            default -> throw new UnusualCodeException();
         };
     }
 
-    private static Step field(int opcode, Member field) {
-        int words = Descriptors.words(field.descriptor());
-        int receiver = opcode >= 180 ? 1 : 0;
-        return opcode % 2 == 0
-                ? new Step.Access("get", field, receiver, words)
-                : new Step.Access("put", field, receiver + words, 0);
+    private static Step operator(OperatorInstruction operator, String text) {
+        int words = operator.typeKind().slotSize();
+        return switch (operator.opcode()) {
+            case ARRAYLENGTH -> new Compute(text, 1, 1, true);
+            case INEG, LNEG, FNEG, DNEG -> new Compute(text, words, words, false);
+            case ISHL, LSHL, ISHR, LSHR, IUSHR, LUSHR -> new Compute(text, words + 1, words, false);
+            case LCMP, FCMPL, FCMPG, DCMPL, DCMPG -> new Compute(text, 2 * words, 1, false);
+            case IDIV, LDIV, IREM, LREM -> new Compute(text, 2 * words, words, true);
+            default -> new Compute(text, 2 * words, words, false);
+        };
     }
 
-    private Step call(String how, int receiver, int at) {
-        Member method = file.member(code.getChar(at + 1));
-        return new Step.Access(
-                how,
-                method,
-                receiver + Descriptors.argumentWords(method.descriptor()),
-                Descriptors.resultWords(method.descriptor()));
+    private static Step branch(Opcode opcode, int target) {
+        List<Constant> against = switch (opcode) {
+            case IFEQ, IFNE, IFLT, IFGE, IFGT, IFLE -> List.of(Constant.ZERO);
+            case IFNULL, IFNONNULL -> List.of(Constant.NULL);
+            default -> List.of();
+        };
+        return switch (opcode) {
+            case IFEQ, IF_ICMPEQ, IF_ACMPEQ, IFNULL -> new Step.Branch("==", against, false, target);
+            case IFNE, IF_ICMPNE, IF_ACMPNE, IFNONNULL -> new Step.Branch("==", against, true, target);
+            case IFLT, IF_ICMPLT -> new Step.Branch("<", against, false, target);
+            case IFGE, IF_ICMPGE -> new Step.Branch("<", against, true, target);
+            case IFGT, IF_ICMPGT -> new Step.Branch(">", against, false, target);
+            case IFLE, IF_ICMPLE -> new Step.Branch(">", against, true, target);
+            default -> new Step.Jump(target);
+        };
+    }
+
+    private Step cases(List<SwitchCase> all, Label otherwise) {
+        SortedMap<String, Integer> cases = new TreeMap<>();
+        all.forEach(each -> cases.put(String.valueOf(each.caseValue()), instructions.at(each.target())));
+        return new Step.Switch(cases, instructions.at(otherwise));
+    }
+
+    private static Step field(FieldInstruction access) {
+        Member field = Member.of(access.field());
+        int words = Descriptors.words(field.descriptor());
+        return switch (access.opcode()) {
+            case GETSTATIC -> new Step.Access("get", field, 0, words);
+            case GETFIELD -> new Step.Access("get", field, 1, words);
+            case PUTSTATIC -> new Step.Access("put", field, words, 0);
+            default -> new Step.Access("put", field, 1 + words, 0);
+        };
+    }
+
+    private static Step call(InvokeInstruction call) {
+        Member method = Member.of(call.method());
+        int pops = Descriptors.argumentWords(method.descriptor());
+        int pushes = Descriptors.resultWords(method.descriptor());
+        return switch (call.opcode()) {
+            case INVOKESTATIC -> new Step.Access("static", method, pops, pushes);
+            case INVOKESPECIAL -> new Step.Access("special", method, 1 + pops, pushes);
+            default -> new Step.Access("virtual", method, 1 + pops, pushes);
+        };
     }
 
     private static Step dynamic(CallSite site) {
         return new Step.Dynamic(
                 site, Descriptors.argumentWords(site.descriptor()), Descriptors.resultWords(site.descriptor()));
-    }
-
-    private Step wide(int opcode, int local, int at) {
-        return switch (opcode) {
-            case 21, 22, 23, 24, 25 -> local(true, opcode - 21, local);
-            case 54, 55, 56, 57, 58 -> local(false, opcode - 54, local);
-            case 132 -> new Step.Increment(local, code.getShort(at + 4));
-            default -> throw new UnusualCodeException();
-        };
-    }
-
-    private int unsigned(int at) {
-        return Byte.toUnsignedInt(code.get(at));
-    }
-
-    private static int digit(String digits, int place) {
-        return digits.charAt(place) - '0';
     }
 }

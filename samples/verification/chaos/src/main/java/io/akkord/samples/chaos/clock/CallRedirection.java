@@ -1,98 +1,95 @@
 package io.akkord.samples.chaos.clock;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.util.Arrays;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.BootstrapMethodEntry;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.MethodBuilder;
+import java.lang.classfile.MethodElement;
+import java.lang.classfile.attribute.StackMapTableAttribute;
+import java.lang.classfile.constantpool.ConstantPoolBuilder;
+import java.lang.classfile.constantpool.LoadableConstantEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.MethodHandleEntry;
+import java.lang.classfile.constantpool.MethodRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Lets a class call static methods of another class in place of those of the same name and type that it calls. Only the
- * constant pool changes (JVM specification 4.4): references to the methods get another class, which is appended.
- */
+/** Lets a class call static methods of another class in place of those of the same name and type that it calls. */
 final class CallRedirection {
 
-    /** A method by class and name, as the constant pool has them. */
+    /** A method by the internal name of its class and its own name. */
     record Method(String owner, String name) {}
 
-    private static final int HEADER = 8;
-    private static final int UTF8 = 1;
-    private static final int CLASS = 7;
-    private static final int METHOD = 10;
-    /** Bytes behind the tag of each kind of constant; two bytes of length and the text for {@link #UTF8}. */
-    private static final int[] SIZES = {0, 0, 0, 4, 4, 8, 8, 2, 2, 4, 4, 4, 4, 0, 0, 3, 2, 4, 4, 2, 2};
+    /** The stack maps stay valid and are copied, because computing them would load classes. */
+    private static final ClassFile FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
 
-    private final byte[] bytes;
-    private final int[] places;
-    private final int end;
-
-    private CallRedirection(byte[] bytes) throws IOException {
-        this.bytes = bytes;
-        this.places = new int[u2(HEADER)];
-        int at = HEADER + 2;
-        for (int index = 1; index < places.length; index++) {
-            places[index] = at;
-            int tag = bytes[at];
-            at += 1 + (tag == UTF8 ? 2 + u2(at + 1) : SIZES[tag]);
-            index += tag == 5 || tag == 6 ? 1 : 0;
-        }
-        this.end = at;
-    }
+    private final Set<Method> methods;
+    private final ClassDesc owner;
 
     /**
-     * The class with its calls redirected; the same array if it has none.
-     *
      * @param methods that are called no more
      * @param owner of those that are called instead, such as {@code a/b/C}
      */
-    static byte[] redirect(byte[] original, Set<Method> methods, String owner) throws IOException {
-        CallRedirection redirection = new CallRedirection(original.clone());
-        int replaced = 0;
-        for (int index = 1; index < redirection.places.length; index++) {
-            replaced += redirection.point(index, methods) ? 1 : 0;
+    CallRedirection(Set<Method> methods, String owner) {
+        this.methods = methods;
+        this.owner = ClassDesc.ofInternalName(owner);
+    }
+
+    /** Returns the class with its calls and method references redirected, or null if it has none. */
+    byte @Nullable [] apply(byte[] original) {
+        ClassModel model = FILES.parse(original);
+        for (PoolEntry entry : model.constantPool()) {
+            if (entry instanceof MethodRefEntry method && isRedirected(method)) {
+                return FILES.transformClass(model, ClassTransform.transformingMethods(this::redirect));
+            }
         }
-        return replaced == 0 ? original : redirection.withClass(owner);
+        return null;
     }
 
-    /** Lets a reference to one of the methods name the class that will be appended. */
-    private boolean point(int index, Set<Method> methods) throws IOException {
-        int at = places[index];
-        if (at == 0 || bytes[at] != METHOD) {
-            return false;
+    private boolean isRedirected(MemberRefEntry method) {
+        return methods.contains(
+                new Method(method.owner().asInternalName(), method.name().stringValue()));
+    }
+
+    private void redirect(MethodBuilder method, MethodElement element) {
+        if (element instanceof CodeModel code) {
+            method.withCode(out -> {
+                code.forEach(each -> out.with(redirect(each, out.constantPool())));
+                code.findAttribute(Attributes.stackMapTable())
+                        .ifPresent(frames -> out.with(StackMapTableAttribute.of(frames.entries())));
+            });
+        } else {
+            method.with(element);
         }
-        String owner = text(u2(places[u2(at + 1)] + 1));
-        String name = text(u2(places[u2(at + 3)] + 1));
-        if (!methods.contains(new Method(owner, name))) {
-            return false;
+    }
+
+    private CodeElement redirect(CodeElement element, ConstantPoolBuilder pool) {
+        if (element instanceof InvokeInstruction call && isRedirected(call.method())) {
+            return InvokeInstruction.of(call.opcode(), redirect(call.method(), pool));
+        } else if (element instanceof InvokeDynamicInstruction site) {
+            BootstrapMethodEntry bootstrap = site.invokedynamic().bootstrap();
+            List<LoadableConstantEntry> arguments = new ArrayList<>(bootstrap.arguments());
+            arguments.replaceAll(each -> each instanceof MethodHandleEntry handle && isRedirected(handle.reference())
+                    ? pool.methodHandleEntry(handle.kind(), redirect(handle.reference(), pool))
+                    : each);
+            return InvokeDynamicInstruction.of(pool.invokeDynamicEntry(
+                    pool.bsmEntry(bootstrap.bootstrapMethod(), arguments),
+                    site.invokedynamic().nameAndType()));
         }
-        int appended = places.length + 1;
-        bytes[at + 1] = (byte) (appended >> 8);
-        bytes[at + 2] = (byte) appended;
-        return true;
+        return element;
     }
 
-    private byte[] withClass(String owner) throws IOException {
-        ByteArrayOutputStream all = new ByteArrayOutputStream(bytes.length + owner.length() + HEADER);
-        DataOutputStream out = new DataOutputStream(all);
-        out.write(bytes, 0, HEADER);
-        out.writeShort(places.length + 2);
-        out.write(bytes, HEADER + 2, end - HEADER - 2);
-        out.writeByte(UTF8);
-        out.writeUTF(owner);
-        out.writeByte(CLASS);
-        out.writeShort(places.length);
-        out.write(bytes, end, bytes.length - end);
-        return all.toByteArray();
-    }
-
-    private int u2(int at) {
-        return (bytes[at] & 0xff) << 8 | (bytes[at + 1] & 0xff);
-    }
-
-    private String text(int index) throws IOException {
-        int at = places[index] + 1;
-        return new DataInputStream(new ByteArrayInputStream(Arrays.copyOfRange(bytes, at, at + 2 + u2(at)))).readUTF();
+    private MethodRefEntry redirect(MemberRefEntry method, ConstantPoolBuilder pool) {
+        return pool.methodRefEntry(pool.classEntry(owner), method.nameAndType());
     }
 }

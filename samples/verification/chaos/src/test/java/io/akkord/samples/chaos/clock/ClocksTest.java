@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,10 +31,11 @@ class ClocksTest {
 
         /** Ends when nobody listens. */
         public static void main(String[] arguments) {
+            LongSupplier monotonic = System::nanoTime;
             while (!System.out.checkError()) {
                 System.out.println(System.currentTimeMillis() + " "
                         + Instant.now().toEpochMilli() + " " + new java.util.Date().getTime() + " "
-                        + System.nanoTime());
+                        + monotonic.getAsLong());
             }
         }
     }
