@@ -64,10 +64,6 @@
       <artifactId>onnxruntime</artifactId>
     </dependency>
     <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-storage-testkit</artifactId>
       <scope>test</scope>

@@ -12,6 +12,7 @@ public final class OperatingSystem {
     private static final String NAME = System.getProperty("os.name", "");
 
     public static final boolean IS_WINDOWS = NAME.startsWith("Windows");
+    public static final boolean IS_LINUX = NAME.startsWith("Linux");
     public static final boolean IS_MAC = NAME.startsWith("Mac");
 
     private OperatingSystem() {}

@@ -1,11 +1,12 @@
 package io.akkord.learn.onnx;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import com.sun.jna.NativeLibrary;
-import com.sun.jna.Platform;
+import io.akkord.api.internal.os.NativeCode;
+import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.learn.Models;
 import io.akkord.learn.Python;
 import io.akkord.learn.data.Layout;
@@ -21,6 +22,11 @@ import io.akkord.learn.prepare.PreparedModel;
 import io.akkord.learn.prepare.PrincipalComponents;
 import io.akkord.learn.prepare.internal.fitted.Filling;
 import io.akkord.learn.prepare.internal.fitted.Scaling;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -40,7 +46,8 @@ class OnnxModelTest {
 
     @BeforeAll
     static void assumeOnnxRuntime() {
-        boolean isIntelMac = Platform.isMac() && Platform.isIntel();
+        boolean isIntelMac =
+                OperatingSystem.IS_MAC && System.getProperty("os.arch").equals("x86_64");
         Assumptions.assumeFalse(isIntelMac, "there is no ONNX Runtime for this platform");
     }
 
@@ -132,9 +139,13 @@ class OnnxModelTest {
     @Test
     void onnxRuntimeFindsItsTelemetryForbidden() {
         OnnxModel.of(sum());
-        Object[] name = {"ORT_DISABLE_TELEMETRY"};
-        assertThat(NativeLibrary.getProcess().getFunction("getenv").invokeString(name, false))
-                .isEqualTo("1");
+        Linker linker = Linker.nativeLinker();
+        MethodHandle getenv = linker.downcallHandle(
+                linker.defaultLookup().findOrThrow("getenv"), FunctionDescriptor.of(ADDRESS, ADDRESS));
+        MemorySegment value =
+                (MemorySegment) NativeCode.invoke(getenv, Arena.ofAuto().allocateFrom("ORT_DISABLE_TELEMETRY"));
+        assertThat(value.address()).isNotZero();
+        assertThat(value.reinterpret(2).getString(0)).isEqualTo("1");
     }
 
     @Test

@@ -6,7 +6,7 @@ import ai.onnxruntime.OnnxValue;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import ai.onnxruntime.TensorInfo;
-import com.sun.jna.Platform;
+import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Tensor;
 import io.akkord.learn.onnx.internal.format.OnnxEdits;
@@ -51,7 +51,7 @@ public final class LoadedNetwork implements LoadedNetworks.Resource {
                 .collect(Collectors.toSet());
         pixels = DeclaredPixels.of(file);
         try {
-            session = OnnxRuntime.open(OnnxEdits.runnable(file, Platform.isLinux() ? "C.UTF-8" : "en_US.UTF-8"));
+            session = OnnxRuntime.open(OnnxEdits.runnable(file, OperatingSystem.IS_LINUX ? "C.UTF-8" : "en_US.UTF-8"));
         } catch (OrtException refused) {
             throw failure("ONNX Runtime rejected the model", refused);
         }

@@ -4,9 +4,8 @@ import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtLoggingLevel;
 import ai.onnxruntime.OrtSession;
-import com.sun.jna.NativeLibrary;
-import com.sun.jna.Platform;
 import io.akkord.api.internal.os.NativeCode;
+import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.learn.data.LearnException;
 import io.akkord.storage.internal.natives.NativeArtifact;
 import org.jspecify.annotations.Nullable;
@@ -35,11 +34,7 @@ final class OnnxRuntime {
 
     /** Its own switch comes too late: at its start it reports to its maker, unless this variable of the process is set. */
     private static void forbidTelemetry() {
-        if (Platform.isWindows()) {
-            return;
-        }
-        Object[] arguments = {"ORT_DISABLE_TELEMETRY", "1", 1};
-        if (NativeLibrary.getProcess().getFunction("setenv").invokeInt(arguments) != 0) {
+        if (!OperatingSystem.IS_WINDOWS && !NativeCode.setVariable("ORT_DISABLE_TELEMETRY", "1")) {
             throw new LearnException(
                     "the telemetry of ONNX Runtime cannot be turned off, so it is not started; free some memory");
         }

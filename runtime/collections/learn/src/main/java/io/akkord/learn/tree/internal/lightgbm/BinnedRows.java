@@ -1,15 +1,16 @@
 package io.akkord.learn.tree.internal.lightgbm;
 
-import com.sun.jna.Memory;
-import com.sun.jna.Pointer;
-import com.sun.jna.ptr.PointerByReference;
+import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
 import io.akkord.api.StableHash;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.SparseIndex;
 import io.akkord.learn.internal.fitting.IdleSlots;
 import io.akkord.learn.tree.internal.rows.RadixSort;
 import io.akkord.learn.tree.internal.rows.RowSource;
-import java.nio.ByteBuffer;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -25,14 +26,14 @@ public final class BinnedRows implements AutoCloseable {
     private static final String FORMER = "verbosity=-1 deterministic=true force_row_wise=true metric=none"
             + " feature_pre_filter=false min_data_in_bin=1 bin_construct_sample_cnt=20000 histogram_pool_size=64 ";
 
-    final Pointer handle;
+    final MemorySegment handle;
     final int width;
     final String parameters;
     private final int threads;
     private int pushed;
 
-    private BinnedRows(PointerByReference created, int width, String parameters, int threads) {
-        this.handle = created.getValue();
+    private BinnedRows(MemorySegment handle, int width, String parameters, int threads) {
+        this.handle = handle;
         this.width = width;
         this.parameters = parameters;
         this.threads = threads;
@@ -45,8 +46,7 @@ public final class BinnedRows implements AutoCloseable {
     /** Bins one shard as the former learners do. */
     public static BinnedRows ofShard(Rows rows, String given, long seed) {
         String parameters = FORMER + given + seedParameter(seed);
-        PointerByReference out = new PointerByReference();
-        NativeLibrary.call(
+        MemorySegment created = NativeLibrary.create(
                 1,
                 "DatasetCreateFromMat",
                 rows.numbers(),
@@ -55,9 +55,8 @@ public final class BinnedRows implements AutoCloseable {
                 rows.width(),
                 1,
                 parameters,
-                null,
-                out);
-        return new BinnedRows(out, rows.width(), parameters, 1);
+                MemorySegment.NULL);
+        return new BinnedRows(created, rows.width(), parameters, 1);
     }
 
     /** Finds the bins from a sample, and makes room for so many rows, which are then {@linkplain #push pushed}. */
@@ -67,19 +66,18 @@ public final class BinnedRows implements AutoCloseable {
         for (int column = 0; column < sizes.length; column++) {
             starts[column + 1] = starts[column] + sizes[column];
         }
-        try (Memory values = new Memory((starts[sizes.length] + 1L) * Double.BYTES);
-                Memory rows = new Memory((starts[sizes.length] + 1L) * Integer.BYTES)) {
-            transpose(
-                    sample, starts.clone(), values.getByteBuffer(0, values.size()), rows.getByteBuffer(0, rows.size()));
+        try (Arena arena = Arena.ofShared()) {
+            MemorySegment values = arena.allocate(JAVA_DOUBLE, starts[sizes.length] + 1L);
+            MemorySegment rows = arena.allocate(JAVA_INT, starts[sizes.length] + 1L);
+            transpose(sample, starts.clone(), values, rows);
             IdleSlots.forEach(sizes.length, available, () -> {
                 RadixSort sorter = new RadixSort();
                 return column ->
                         presort(values, (long) starts[column] * Double.BYTES, sizes[column], sample.count(), sorter);
             });
-            PointerByReference out = new PointerByReference();
             // LightGBM makes a buffer for each thread, so their number must not change while rows are pushed.
             int threads = available.getAsInt();
-            NativeLibrary.call(
+            MemorySegment created = NativeLibrary.create(
                     threads,
                     "DatasetCreateFromSampledColumn",
                     addresses(values, starts, Double.BYTES),
@@ -89,13 +87,12 @@ public final class BinnedRows implements AutoCloseable {
                     sample.count(),
                     count,
                     (long) count,
-                    parameters,
-                    out);
-            return new BinnedRows(out, sizes.length, parameters, threads);
+                    parameters);
+            return new BinnedRows(created, sizes.length, parameters, threads);
         }
     }
 
-    private static void transpose(RowSource sample, int[] next, ByteBuffer values, ByteBuffer indices) {
+    private static void transpose(RowSource sample, int[] next, MemorySegment values, MemorySegment indices) {
         AtomicInteger done = new AtomicInteger();
         sample.forEach(slice -> {
             Rows rows = slice.rows();
@@ -104,8 +101,8 @@ public final class BinnedRows implements AutoCloseable {
                 for (int at = rows.start(row), end = rows.start(row + 1); at < end; at++) {
                     if (rows.values()[at] != 0) {
                         int place = next[rows.column(at)]++;
-                        values.putDouble(place * Double.BYTES, rows.values()[at]);
-                        indices.putInt(place * Integer.BYTES, first + row);
+                        values.setAtIndex(JAVA_DOUBLE, place, rows.values()[at]);
+                        indices.setAtIndex(JAVA_INT, place, first + row);
                     }
                 }
             }
@@ -116,11 +113,11 @@ public final class BinnedRows implements AutoCloseable {
      * LightGBM spends most of its binning on a merge sort, which is several times faster on sorted values. It needs the row of each
      * value only if one bin other than that of 0 has 70 % of the rows, so a column stays as it is if one value has a quarter.
      */
-    private static void presort(Memory memory, long offset, int size, int rows, RadixSort sorter) {
+    private static void presort(MemorySegment memory, long offset, int size, int rows, RadixSort sorter) {
         if (size <= rows / 2) {
             return;
         }
-        double[] values = memory.getDoubleArray(offset, size);
+        double[] values = memory.asSlice(offset, (long) size * Double.BYTES).toArray(JAVA_DOUBLE);
         long[] order = sorter.order(values);
         double[] sorted = new double[size];
         for (int i = 0; i < size; i++) {
@@ -130,20 +127,19 @@ public final class BinnedRows implements AutoCloseable {
                 return;
             }
         }
-        memory.write(offset, sorted, 0, size);
+        MemorySegment.copy(sorted, 0, memory, JAVA_DOUBLE, offset, size);
     }
 
-    private static long[] addresses(Memory memory, int[] starts, long bytesOfEach) {
+    private static long[] addresses(MemorySegment memory, int[] starts, long bytesOfEach) {
         return IntStream.of(starts)
-                .mapToLong(start -> Pointer.nativeValue(memory) + start * bytesOfEach)
+                .mapToLong(start -> memory.address() + start * bytesOfEach)
                 .toArray();
     }
 
     /** Makes room for validation rows with the same bins. */
     BinnedRows withSameBins(int count) {
-        PointerByReference out = new PointerByReference();
-        NativeLibrary.call(threads, "DatasetCreateByReference", handle, (long) count, out);
-        return new BinnedRows(out, width, parameters, threads);
+        MemorySegment created = NativeLibrary.create(threads, "DatasetCreateByReference", handle, (long) count);
+        return new BinnedRows(created, width, parameters, threads);
     }
 
     /** Appends rows, and returns the number of the first. */

@@ -1,24 +1,23 @@
 package io.akkord.learn.tree.internal.lightgbm;
 
-import com.sun.jna.Pointer;
-import com.sun.jna.ptr.PointerByReference;
 import io.akkord.learn.internal.fitting.Interrupts;
+import static java.lang.foreign.MemorySegment.ofArray;
+
+import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** LightGBM at work on binned rows, which must stay open as long as it does. Closing it frees its native memory. */
 public final class Booster implements AutoCloseable {
 
-    private final Pointer handle;
+    private final MemorySegment handle;
     private final int width;
     private final int threads;
 
     public Booster(BinnedRows rows, int threads) {
         this.width = rows.width;
         this.threads = threads;
-        PointerByReference out = new PointerByReference();
-        NativeLibrary.call(threads, "BoosterCreate", rows.handle, rows.parameters, out);
-        handle = out.getValue();
+        handle = NativeLibrary.create(threads, "BoosterCreate", rows.handle, rows.parameters);
     }
 
     void validateOn(BinnedRows rows) {
@@ -29,14 +28,14 @@ public final class Booster implements AutoCloseable {
     public boolean round() {
         Interrupts.check();
         int[] finished = new int[1];
-        NativeLibrary.call(threads, "BoosterUpdateOneIter", handle, finished);
+        NativeLibrary.call(threads, "BoosterUpdateOneIter", handle, ofArray(finished));
         return finished[0] == 0;
     }
 
     /** Returns the mean loss of the training or the validation rows. One thread sums it, so that it is always rounded alike. */
     double loss(boolean ofValidation) {
         double[] loss = new double[1];
-        NativeLibrary.call(1, "BoosterGetEval", handle, ofValidation ? 1 : 0, new int[1], loss);
+        NativeLibrary.call(1, "BoosterGetEval", handle, ofValidation ? 1 : 0, ofArray(new int[1]), ofArray(loss));
         return loss[0];
     }
 
@@ -51,8 +50,8 @@ public final class Booster implements AutoCloseable {
         }
         int[] finished = new int[1];
         int[] rounds = new int[1];
-        NativeLibrary.call(threads, "BoosterUpdateOneIterCustom", handle, gradients, hessians, finished);
-        NativeLibrary.call(threads, "BoosterGetCurrentIteration", handle, rounds);
+        NativeLibrary.call(threads, "BoosterUpdateOneIterCustom", handle, gradients, hessians, ofArray(finished));
+        NativeLibrary.call(threads, "BoosterGetCurrentIteration", handle, ofArray(rounds));
         return finished[0] == 0 ? treesFrom(rounds[0] - 1).get(0) : Tree.leaf(0, labels.length);
     }
 
@@ -62,7 +61,16 @@ public final class Booster implements AutoCloseable {
         byte[] text;
         do {
             text = new byte[Math.toIntExact(length[0])];
-            NativeLibrary.call(threads, "BoosterSaveModelToString", handle, round, 0, 0, length[0], length, text);
+            NativeLibrary.call(
+                    threads,
+                    "BoosterSaveModelToString",
+                    handle,
+                    round,
+                    0,
+                    0,
+                    length[0],
+                    ofArray(length),
+                    ofArray(text));
         } while (length[0] > text.length);
         return ModelText.trees(new String(text, 0, (int) length[0], StandardCharsets.UTF_8), width);
     }

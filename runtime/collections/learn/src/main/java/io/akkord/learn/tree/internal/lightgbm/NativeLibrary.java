@@ -1,18 +1,31 @@
 package io.akkord.learn.tree.internal.lightgbm;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
+import static java.lang.foreign.ValueLayout.JAVA_FLOAT;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
 import com.microsoft.ml.lightgbm.lightgbmlib;
-import com.sun.jna.Library;
-import com.sun.jna.Platform;
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.os.NativeCode;
 import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.api.internal.scratch.LibraryFolder;
 import io.akkord.learn.data.LearnException;
 import io.akkord.storage.internal.natives.NativeArtifact;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.SymbolLookup;
+import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +35,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NativeLibrary {
 
-    /** Of dlopen: it does not offer the symbols to other libraries. */
-    private static final int RTLD_LAZY = 1;
+    private static final Map<String, MethodHandle> FUNCTIONS = new ConcurrentHashMap<>();
 
-    private static com.sun.jna.@Nullable NativeLibrary loaded;
+    private static @Nullable SymbolLookup loaded;
     private static boolean hasThreads;
 
     private NativeLibrary() {}
@@ -40,22 +52,20 @@ public final class NativeLibrary {
         }
     }
 
-    private static synchronized com.sun.jna.NativeLibrary load() {
+    private static synchronized SymbolLookup load() {
         if (loaded != null) {
             return loaded;
         }
-        com.sun.jna.NativeLibrary library;
+        SymbolLookup library;
         try {
             limitSpinning();
             library = unpackAndLoad();
         } catch (IOException | LinkageError e) {
             throw new LearnException(explain(e), e);
         }
-        try {
-            library.getFunction("omp_set_num_threads");
-            hasThreads = true;
-        } catch (UnsatisfiedLinkError unreachable) {
-            library.getFunction("LGBM_SetMaxThreads").invokeInt(new Object[] {1});
+        hasThreads = library.find("omp_set_num_threads").isPresent();
+        if (!hasThreads) {
+            invoke(library, "LGBM_SetMaxThreads", FunctionDescriptor.of(JAVA_INT, JAVA_INT), 1);
         }
         loaded = library;
         return library;
@@ -63,38 +73,84 @@ public final class NativeLibrary {
 
     /** By default a waiting thread of OpenMP spins for milliseconds, which makes a training crawl on a busy machine. */
     private static void limitSpinning() {
-        if (Platform.isLinux() && System.getenv("OMP_WAIT_POLICY") == null) {
-            com.sun.jna.NativeLibrary.getProcess()
-                    .getFunction("setenv")
-                    .invokeInt(new Object[] {"GOMP_SPINCOUNT", "5000", 0});
+        if (OperatingSystem.IS_LINUX
+                && System.getenv("OMP_WAIT_POLICY") == null
+                && System.getenv("GOMP_SPINCOUNT") == null) {
+            NativeCode.setVariable("GOMP_SPINCOUNT", "5000");
         }
     }
 
     /**
      * Calls a function of LightGBM's C API with so many threads. They are set in OpenMP for the calling thread alone. LightGBM's own
      * parameter {@code num_threads} must never be given, because it is one variable for all trainings of the process.
+     *
+     * @param arguments ints, longs, strings, arrays of numbers that the function reads, and segments; it may write to a segment of the heap
      */
-    static void call(int threads, String function, @Nullable Object... arguments) {
-        com.sun.jna.NativeLibrary library = load();
+    static void call(int threads, String function, Object... arguments) {
+        SymbolLookup library = load();
         int before = swapThreads(library, threads);
-        try {
-            if (library.getFunction("LGBM_" + function).invokeInt(arguments) != 0) {
-                throw new LearnException("LightGBM failed: "
-                        + library.getFunction("LGBM_GetLastError")
-                                .invokeString(new Object[0], false)
-                                .strip());
+        try (Arena arena = Arena.ofConfined()) {
+            Object[] passed =
+                    Stream.of(arguments).map(each -> toNative(each, arena)).toArray();
+            MemoryLayout[] types = Stream.of(passed)
+                    .map(each -> each instanceof Integer ? JAVA_INT : each instanceof Long ? JAVA_LONG : ADDRESS)
+                    .toArray(MemoryLayout[]::new);
+            if ((int) invoke(library, "LGBM_" + function, FunctionDescriptor.of(JAVA_INT, types), passed) != 0) {
+                throw new LearnException("LightGBM failed: " + lastError(library));
+            }
+            for (int i = 0; i < arguments.length; i++) {
+                if (arguments[i] instanceof MemorySegment output && !output.isNative()) {
+                    output.copyFrom((MemorySegment) passed[i]);
+                }
             }
         } finally {
             swapThreads(library, before);
         }
     }
 
-    private static int swapThreads(com.sun.jna.NativeLibrary library, int threads) {
+    /** Calls a function whose last parameter receives a handle, and returns that. */
+    static MemorySegment create(int threads, String function, Object... arguments) {
+        long[] handle = new long[1];
+        call(
+                threads,
+                function,
+                Stream.concat(Stream.of(arguments), Stream.of(MemorySegment.ofArray(handle)))
+                        .toArray());
+        return MemorySegment.ofAddress(handle[0]);
+    }
+
+    /** Arrays are copied, because a call may take long and would otherwise hold up the garbage collector. */
+    private static Object toNative(Object argument, Arena arena) {
+        return switch (argument) {
+            case String text -> arena.allocateFrom(text);
+            case int[] values -> arena.allocateFrom(JAVA_INT, values);
+            case long[] values -> arena.allocateFrom(JAVA_LONG, values);
+            case float[] values -> arena.allocateFrom(JAVA_FLOAT, values);
+            case double[] values -> arena.allocateFrom(JAVA_DOUBLE, values);
+            case MemorySegment output when !output.isNative() -> arena.allocate(output.byteSize(), Long.BYTES);
+            default -> argument;
+        };
+    }
+
+    @SuppressWarnings("restricted")
+    private static Object invoke(SymbolLookup library, String name, FunctionDescriptor type, Object... arguments) {
+        MethodHandle function = FUNCTIONS.computeIfAbsent(
+                name, _ -> Linker.nativeLinker().downcallHandle(library.findOrThrow(name), type));
+        return NativeCode.invoke(function, arguments);
+    }
+
+    @SuppressWarnings("restricted")
+    private static String lastError(SymbolLookup library) {
+        MemorySegment text = (MemorySegment) invoke(library, "LGBM_GetLastError", FunctionDescriptor.of(ADDRESS));
+        return text.reinterpret(Integer.MAX_VALUE).getString(0).strip();
+    }
+
+    private static int swapThreads(SymbolLookup library, int threads) {
         if (!hasThreads) {
             return 1;
         }
-        int before = library.getFunction("omp_get_max_threads").invokeInt(new Object[0]);
-        library.getFunction("omp_set_num_threads").invokeVoid(new Object[] {threads});
+        int before = (int) invoke(library, "omp_get_max_threads", FunctionDescriptor.of(JAVA_INT));
+        invoke(library, "omp_set_num_threads", FunctionDescriptor.ofVoid(JAVA_INT), threads);
         return before;
     }
 
@@ -107,7 +163,8 @@ public final class NativeLibrary {
         return NativeArtifact.LIGHTGBM.explain(failure);
     }
 
-    private static com.sun.jna.NativeLibrary unpackAndLoad() throws IOException {
+    @SuppressWarnings("restricted")
+    private static SymbolLookup unpackAndLoad() throws IOException {
         String system = OperatingSystem.IS_MAC ? "osx" : OperatingSystem.IS_WINDOWS ? "windows" : "linux";
         String ending = Map.of("osx", ".dylib", "windows", ".dll").getOrDefault(system, ".so");
         String platform = system + "/" + System.getProperty("os.arch").replace("amd64", "x86_64");
@@ -120,9 +177,9 @@ public final class NativeLibrary {
                 throw new IOException("there is no build for " + platform);
             }
             Files.copy(packed, file);
-            return com.sun.jna.NativeLibrary.getInstance(
-                    file.toAbsolutePath().toString(),
-                    Platform.isLinux() ? Map.of(Library.OPTION_OPEN_FLAGS, RTLD_LAZY) : Map.of());
+            // Unlike the lookup, this says why a library does not load, as when OpenMP is missing.
+            System.load(file.toAbsolutePath().toString());
+            return SymbolLookup.libraryLookup(file, Arena.global());
         } finally {
             // What is loaded stays so without its file. Windows refuses, and leaves it to a later process.
             Stream.of(file, folder).forEach(each -> each.toFile().delete());
