@@ -83,7 +83,6 @@
     <portable-cbor.version>2.17.3</portable-cbor.version>
     <scala.binary.version>2.13</scala.binary.version>
     <jmh.version>1.37</jmh.version>
-    <asm.version>9.11.1</asm.version>
     <scala.version>2.13.18</scala.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
@@ -106,7 +105,6 @@
     <javacpp.version>1.5.13</javacpp.version>
     <pytorch.version>2.10.0-1.5.13</pytorch.version>
     <onnxruntime.version>1.32.0</onnxruntime.version>
-    <jna.version>5.19.1</jna.version>
     <lightgbm.version>4.3.0-1</lightgbm.version>
     <libsvm.version>3.35</libsvm.version>
     <liblinear.version>2.44</liblinear.version>
@@ -421,11 +419,6 @@
         <version>${onnxruntime.version}</version>
       </dependency>
       <dependency>
-        <groupId>net.java.dev.jna</groupId>
-        <artifactId>jna</artifactId>
-        <version>${jna.version}</version>
-      </dependency>
-      <dependency>
         <groupId>io.github.metarank</groupId>
         <artifactId>lightgbm4j</artifactId>
         <version>${lightgbm.version}</version>
@@ -578,11 +571,6 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm</artifactId>
-        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jmh</groupId>

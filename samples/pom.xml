@@ -35,12 +35,6 @@
       <groupId>io.akkord</groupId>
       <artifactId>akkord-chaos</artifactId>
     </dependency>
-    <!-- Tests read class files with it; at run time a library of Akka's needs it. -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <scope>runtime</scope>
-    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>

@@ -12,7 +12,6 @@ Some jars hold native builds of other projects:
   pytorch                      libtorch, BSD-3-Clause; GCC's libgomp, GPL-3.0 with the GCC Runtime Library Exception
   lightgbm4j                   LightGBM, MIT
   leveldbjni-all               LevelDB and Snappy, BSD-3-Clause
-  lmdbjava                     LMDB, OpenLDAP Public License 2.8
   embedded-postgres-binaries   PostgreSQL, PostgreSQL License, with the libraries that it links to
 <#list dependencyMap as entry>
 <#assign library = entry.getKey()/>
