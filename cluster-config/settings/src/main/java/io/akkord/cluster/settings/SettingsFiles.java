@@ -1,5 +1,8 @@
 package io.akkord.cluster.settings;
 
+import io.akkord.api.internal.EncodedText;
+import java.io.CharConversionException;
+import java.nio.charset.Charset;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -170,10 +173,6 @@ public final class SettingsFiles {
 
     static void check(Path file) {
         String text = text(file);
-        if (text.indexOf('\0') >= 0) {
-            throw new SettingsException(
-                    file + " is not UTF-8 text: it contains zero bytes, which suggests UTF-16; save it as UTF-8");
-        }
         if (text.indexOf('\r') >= 0 && text.indexOf('\n') < 0 && text.strip().indexOf('\r') >= 0) {
             throw new SettingsException(file + " ends its lines with CR alone, so that all of it is one line; save it"
                     + " with LF or CR LF");
@@ -183,8 +182,15 @@ public final class SettingsFiles {
     /** A pipe can be read only once, and of a file that is not there HOCON complains. */
     private static String text(Path file) {
         try {
-            return Files.isRegularFile(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
-        } catch (IOException e) {
+            byte[] bytes = Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
+Charset charset = EncodedText.marked(bytes).orElse(StandardCharsets.UTF_8);
+if (!charset.equals(StandardCharsets.UTF_8)) {
+throw new CharConversionException("is " + charset + ", which HOCON does not read");
+}
+return EncodedText.decode(bytes);
+} catch (CharConversionException e) {
+throw new SettingsException(file + " " + e.getMessage() + "; save it as UTF-8");
+} catch (IOException e) {
             return "";
         }
     }

@@ -83,8 +83,7 @@ public final class Bags {
 
     /**
      * Returns a bag with the lines of text files, without their LF, CRLF or CR terminators. The files may be
-     * compressed. Each file's encoding is detected as UTF-8, UTF-16 or windows-1252, and the worker logs a warning for
-     * windows-1252.
+     * compressed. They must be UTF-8, unless a byte order mark selects UTF-16 or UTF-32.
      *
      * <p>This method corresponds to {@code textFile} in Spark and {@code read_text} in Dask. A large file is split into
      * partitions, unless it is compressed or has an encoding such as UTF-16.

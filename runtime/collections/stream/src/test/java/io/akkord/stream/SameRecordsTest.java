@@ -78,9 +78,7 @@ class SameRecordsTest extends StreamFixture {
                 edited("CR", text -> text.replace('\n', '\r')),
                 edited("no last line end", String::strip),
                 edited("byte order mark", text -> "\uFEFF" + text),
-                encoded("windows-1252"),
                 encoded("UTF-16"),
-                encoded("UTF-16LE"),
                 encoded("X-UTF-32LE-BOM"),
                 Named.of("gzip", text -> compressed(Compression.GZIP, text.getBytes(UTF_8))),
                 Named.of("zstd of UTF-16", text -> compressed(Compression.ZSTD, text.getBytes("UTF-16"))),
@@ -107,9 +105,8 @@ class SameRecordsTest extends StreamFixture {
     /** Each is named by the words that all errors must have. */
     static Stream<Named<Saving>> causes() {
         return Stream.of(
-                Named.of(
-                        "probably not western",
-                        text -> text.replace("Köln", "Łódź").getBytes("windows-1250")),
+                Named.of("is not UTF-8", text -> text.replace("Köln", "Rīga").getBytes("windows-1257")),
+Named.of("UTF-16 without a byte order mark", text -> text.getBytes("UTF-16LE")),
                 Named.of("a tar archive", text -> compressed(Compression.GZIP, tarred(text))),
                 Named.of("an Excel workbook", text -> zipped("[Content_Types].xml", text)),
                 Named.of("truncated", text -> Arrays.copyOf(compressed(Compression.GZIP, text.getBytes(UTF_8)), 40)),
@@ -156,7 +153,7 @@ class SameRecordsTest extends StreamFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"ETag", "No-Version"})
-    void theCharsetOfAWebServerDecidesUnlessTheTextIsUtf8(String header) throws IOException {
+    void theCharsetOfAWebServerDecidesNothing(String header) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             byte[] text =
@@ -170,13 +167,13 @@ class SameRecordsTest extends StreamFixture {
         });
         server.start();
         try {
-            for (String stored : List.of("windows-1250", "UTF-8")) {
-                String url = "http://localhost:" + server.getAddress().getPort() + "/" + stored;
-                assertThat(tables.csv(url).toBag(String.class).toList()).containsExactly("Łódź");
-                assertThat(all(streams.text(CsvFiles.in(url)), TO_THE_END)).containsExactly("{\"city\":\"Łódź\"}");
-                assertThat(bags.lines(url).toList()).containsExactly("city", "Łódź");
-            }
-        } finally {
+            String site = "http://localhost:" + server.getAddress().getPort();
+String url = site + "/UTF-8";
+assertThat(tables.csv(url).toBag(String.class).toList()).containsExactly("Łódź");
+assertThat(all(streams.text(CsvFiles.in(url)), TO_THE_END)).containsExactly("{\"city\":\"Łódź\"}");
+assertThat(bags.lines(url).toList()).containsExactly("city", "Łódź");
+assertThatThrownBy(() -> bags.lines(site + "/windows-1250").toList()).hasMessageContaining("is not UTF-8 at line 2");
+} finally {
             server.stop(0);
         }
     }

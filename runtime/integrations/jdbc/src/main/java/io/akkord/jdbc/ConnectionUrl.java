@@ -1,5 +1,7 @@
 package io.akkord.jdbc;
 
+import io.akkord.api.internal.EncodedText;
+import java.io.CharConversionException;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.table.SqlScript;
@@ -85,7 +87,9 @@ record ConnectionUrl(String address, SharedSession.Key session, Optional<String>
             return List.of();
         }
         try {
-            return SqlScript.statements(Files.readString(Path.of(init.get())).replaceFirst("^\\uFEFF", ""));
+            return SqlScript.statements(EncodedText.decode(Files.readAllBytes(Path.of(init.get()))));
+} catch (CharConversionException e) {
+throw new IOException("the init script " + init.get() + " " + e.getMessage() + "; save it as UTF-8", e);
         } catch (IOException e) {
             throw new IOException("the init script " + init.get() + " cannot be read; specify a SQL file in UTF-8", e);
         }

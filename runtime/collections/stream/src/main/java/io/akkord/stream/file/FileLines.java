@@ -1,5 +1,7 @@
 package io.akkord.stream.file;
 
+import io.akkord.api.internal.EncodedText;
+import io.akkord.stream.value.StreamException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.formats.text.BinaryFormat;
@@ -24,26 +26,22 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lines in a range of one file of a {@link Folder}. UTF-16 and UTF-32 become UTF-8 at once. Other bytes stay as they are, because a
- * user's decoder may know their encoding; the decoders of text and JSON call {@link #toUtf8} first. For one thread.
+ * The lines in a range of one file of a {@link Folder}. After a byte order mark, UTF-16 and UTF-32 become UTF-8 at once. Other bytes stay as they are, because a
+ * user's decoder may know their encoding; the decoders of text and JSON call {@link #requireText} first. For one thread.
  */
 final class FileLines {
 
     private static final String ADVICE = "; save the file as UTF-8, or read it with a decoder of your own";
     private static final int MAX_LINE_BYTES = 1 << 30;
 
-    private final String name;
-    private final byte[] head;
+    
     private final TextEncoding unicode;
-    private final boolean isBinary;
-    private @Nullable TextEncoding detected;
-    private @Nullable String refusal;
+    private final Optional<String> refusal;
 
     private FileLines(String name, byte[] head) {
-        this.name = name;
-        this.head = head;
-        this.unicode = TextEncoding.ofUnicode(head);
-        this.isBinary = BinaryFormat.of(head).isPresent();
+        
+        this.unicode = TextEncoding.ofMark(head);
+        this.refusal = BinaryFormat.of(head).map(format -> name + " is not text but " + format.description());
     }
 
     static void read(Folder folder, Range range, Source.Receiver each) throws Exception {
@@ -57,7 +55,11 @@ final class FileLines {
                     long start = memo.content().start();
                     // Bytes that were appended after the batch had been planned must not change how it is decoded.
                     byte[] head = file.read(start, Math.min(start + TextEncoding.HEAD_BYTES, range.end()));
-                    new FileLines(file.url(), head).split(file, start, range, each);
+                    if (EncodedText.isUnmarkedUtf16(head)) {
+throw new StreamException(file.url() + " has zeros in its first line, as UTF-16 without a byte order mark does;"
++ " save the file as UTF-8, or leave it out with matching()");
+}
+new FileLines(file.url(), head).split(file, start, range, each);
                 } finally {
                     requireInPlace(folder, file, memo);
                 }
@@ -103,7 +105,7 @@ final class FileLines {
     private void split(LogFile file, long textStart, Range range, Source.Receiver each) throws Exception {
         LineEnds ends = LineEnds.of(unicode);
         long start = Math.min(range.to(), Math.max(ends.aligned(range.from()), textStart + unicode.markBytes()));
-        UnaryOperator<byte[]> toUtf8 = this::toUtf8;
+        UnaryOperator<byte[]> toUtf8 = this::requireText;
         try (InputStream in = file.open(start, range.to())) {
             LineScanner lines = new LineScanner(exactly(range.to() - start, in), ends, MAX_LINE_BYTES);
             for (long offset = Math.max(range.from(), textStart); lines.next(); offset = start + lines.offset()) {
@@ -126,42 +128,18 @@ final class FileLines {
         }
     }
 
-    /** @throws IllegalArgumentException if the file is not text, or the line is not UTF-8 and its encoding is in doubt */
-    private byte[] toUtf8(byte[] line) {
-        if (!isBinary && (!unicode.isUtf8() || isUtf8(line))) {
-            return line;
-        }
-        try {
-            TextEncoding encoding = detect();
-            return encoding.isUtf8()
-                    ? line
-                    : encoding.decode(line, 0, line.length).getBytes(UTF_8);
-        } catch (CharConversionException e) {
-            throw new IllegalArgumentException(e.getMessage() + ADVICE, e);
-        }
-    }
+    /** @throws IllegalArgumentException if the file is not text, or the line is not UTF-8 */
+private byte[] requireText(byte[] line) {
+if (refusal.isPresent()) { throw new IllegalArgumentException(refusal.get()); }
+try {
+if (unicode.isUtf8()) { unicode.decode(line, 0, line.length); }
+return line;
+} catch (CharConversionException e) {
+throw new IllegalArgumentException(e.getMessage() + ADVICE, e);
+}
+}
 
-    private TextEncoding detect() {
-        if (detected == null && refusal == null) {
-            try {
-                detected = TextEncoding.of(head, Optional.empty());
-                detected.logGuess(name);
-            } catch (UnreadableText e) {
-                refusal = e.describe(name, ADVICE);
-            }
-        }
-        if (detected == null) {
-            throw new IllegalArgumentException(refusal);
-        }
-        return detected;
-    }
-
-    private static boolean isUtf8(byte[] line) {
-        String text = new String(line, UTF_8);
-        return text.indexOf('\ufffd') < 0 || Arrays.equals(text.getBytes(UTF_8), line);
-    }
-
-    private static boolean isBlank(byte[] line) {
+private static boolean isBlank(byte[] line) {
         for (byte character : line) {
             if (character != ' ' && character != '\t') {
                 return false;

@@ -26,7 +26,7 @@ final class LineBounds {
     LineBounds(LogFile file, long start) throws IOException {
         this.file = file;
         this.start = start;
-        this.ends = LineEnds.of(TextEncoding.ofUnicode(
+        this.ends = LineEnds.of(TextEncoding.ofMark(
                 start == 0 ? file.head() : file.read(start, Math.min(file.length(), start + LogFile.HEAD_BYTES))));
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.stream.file;
 
+import io.akkord.api.internal.EncodedText;
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.formats.text.BinaryFormat;
 import io.akkord.formats.text.TextEncoding;
@@ -212,6 +213,6 @@ final class LogFile {
             zeros = Math.min(zeros + first, length());
         }
         // Text in UTF-16 or UTF-32 may begin with up to three zeros.
-        return zeros < 4 && !TextEncoding.ofUnicode(head()).isUtf8() ? 0 : zeros;
+        return zeros < 4 && (EncodedText.marked(head()).isPresent() || EncodedText.isUnmarkedUtf16(head())) ? 0 : zeros;
     }
 }

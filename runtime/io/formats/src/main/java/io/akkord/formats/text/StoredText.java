@@ -20,11 +20,6 @@ import java.util.regex.Pattern;
 /** A text file whose compression and encoding have been told from its first bytes. A small file is fetched only once. */
 public final class StoredText {
 
-    private static final Pattern CHARSET = Pattern.compile("(?i);\\s*charset=\"?(\\p{Alnum}[-\\w.:]*)");
-
-    /** Web servers declare these by default, whatever a file has. */
-    private static final Set<Charset> DEFAULTS = Set.of(UTF_8, ISO_8859_1, StandardCharsets.US_ASCII);
-
     private final Storage storage;
     private final StoredFile file;
     private final Compression compression;
@@ -33,7 +28,7 @@ public final class StoredText {
     private final TextEncoding encoding;
 
     /**
-     * @param given the encoding of a file without a byte order mark; empty if it is to be detected
+     * @param given the encoding of a file without a byte order mark; empty for UTF-8
      * @throws UnreadableText as {@link TextEncoding#of} does
      */
     public StoredText(Storage storage, StoredFile file, Optional<Charset> given) throws IOException {
@@ -49,24 +44,7 @@ public final class StoredText {
         try (InputStream in = decompress(new PrefetchedStream(storage, file, first, file.size()))) {
             this.head = in.readNBytes(TextEncoding.HEAD_BYTES);
         }
-        this.encoding = TextEncoding.of(head, given.isPresent() || isEvidentlyUnicode() ? given : declared());
-    }
-
-    /** Text that is only ASCII so far may go on in any encoding. */
-    private boolean isEvidentlyUnicode() {
-        return !TextEncoding.ofUnicode(head).equals(TextEncoding.PLAIN_UTF_8)
-                || (TextEncoding.isMostlyUtf8(head)
-                        && (head.length < TextEncoding.HEAD_BYTES || new String(head, UTF_8).length() < head.length));
-    }
-
-    private Optional<Charset> declared() throws IOException {
-        return storage.contentType(file)
-                .map(CHARSET::matcher)
-                .filter(Matcher::find)
-                .map(parameter -> parameter.group(1))
-                .filter(Charset::isSupported)
-                .map(Charset::forName)
-                .filter(charset -> !DEFAULTS.contains(charset));
+        this.encoding = TextEncoding.of(head, given);
     }
 
     public TextEncoding encoding() {

@@ -2,7 +2,7 @@ package io.akkord.formats.text;
 
 import java.io.IOException;
 
-/** A file is not text, or its encoding cannot be told. Each collection reports this with an exception of its own. */
+/** A file is not text, or needs an encoding that is not given. Each collection reports this with an exception of its own. */
 public final class UnreadableText extends IOException {
 
     private final boolean needsEncoding;

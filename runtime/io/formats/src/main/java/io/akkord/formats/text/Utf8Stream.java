@@ -1,5 +1,6 @@
 package io.akkord.formats.text;
 
+import java.nio.charset.Charset;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.storage.internal.store.BlockStream;
@@ -16,7 +17,6 @@ final class Utf8Stream extends BlockStream {
     private static final int BUFFER = 1 << 14;
 
     private final InputStream in;
-    private final TextEncoding encoding;
     private final CharsetDecoder decoder;
     private final String refusal;
     private final byte[] window = new byte[BUFFER];
@@ -27,10 +27,9 @@ final class Utf8Stream extends BlockStream {
     private boolean ended;
 
     /** @param refusal the message of that exception */
-    Utf8Stream(InputStream in, TextEncoding encoding, String refusal) {
+    Utf8Stream(InputStream in, Charset charset, String refusal) {
         this.in = in;
-        this.encoding = encoding;
-        this.decoder = encoding.charset().newDecoder();
+        this.decoder = charset.newDecoder();
         this.refusal = refusal;
     }
 
@@ -53,12 +52,11 @@ final class Utf8Stream extends BlockStream {
     private void transcode() throws IOException {
         int filled = stored.position() + in.readNBytes(window, stored.position(), stored.remaining());
         boolean isLast = filled < BUFFER;
-        int credible = encoding.credibleUpTo(window, 0, filled);
-        CoderResult decoded = decoder.decode(stored.position(0).limit(credible), chars.clear(), isLast);
+        CoderResult decoded = decoder.decode(stored.position(0).limit(filled), chars.clear(), isLast);
         stored.compact();
         CoderResult encoded = UTF_8.newEncoder().encode(chars.flip(), ready.clear(), true);
         ready.flip();
-        isBad = decoded.isError() || encoded.isError() || credible < filled;
+        isBad = decoded.isError() || encoded.isError();
         ended = isLast && decoded.isUnderflow();
     }
 

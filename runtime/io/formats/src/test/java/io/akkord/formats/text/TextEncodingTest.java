@@ -1,73 +1,47 @@
 package io.akkord.formats.text;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import java.io.ByteArrayInputStream;
+import io.akkord.api.internal.EncodedText;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class TextEncodingTest {
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "Müller Straße „Fuß“",
-                "cœur élève où l’été Œuvre",
-                "¿Qué año? ¡Sí! Nº 1ª 1ºandar 2.ºizq",
-                "São João ações",
-                "più così perché È",
-                "Søren Ærø Åse",
-                "Sigurður Guðmundsson",
-                "Þórshöfn Mývatn Alþingi",
-                "£5 £m £million €uro ¥100",
-                "m³ kg/m³ m³h µg 20°C ½ ±3",
-                "Intel®Core™ it´s a–b",
-                "Tõnu Emajõgi Põltsamaa võõras Šiauliai Novotný",
-                "Camões informações põe Gonçalves Simões AÇÕES razões",
-                "août sûreté dû brûlé mûre fût coûts piqûre",
-                "dateÉmission"
-            })
-    void eachWordOfAWesternTextIsReadAsWindows1252(String words) throws IOException {
-        for (String word : words.split(" ")) {
-            byte[] bytes = (word + " é\n").getBytes(WesternText.CHARSET);
-            assertThat(TextEncoding.of(bytes, Optional.empty()).decode(bytes, 0, bytes.length))
-                    .startsWith(word);
-        }
-    }
+@ParameterizedTest
+@CsvSource({"windows-1252, Köln, 2", "windows-1257, Rīga, 2", "windows-1250, Wrocław, 5", "MacRoman, café, 4", "IBM850, Bär, 2", "windows-1251, Москва, 1", "Shift_JIS, 東京, 1"})
+void aLegacyEncodingIsRefusedWithThePositionUnlessItIsGiven(Charset charset, String city, int character) throws IOException {
+byte[] bytes = ("city\r\n" + city).getBytes(charset);
 
-    @ParameterizedTest
-    @CsvSource({
-        "windows-1250, Łódź Gdańsk Wrocław Michał Dąbrowski Żory Śląsk Dvořák České Petrović Bucureşti",
-        "ISO-8859-2, Łukasz Wiśniewski",
-        "windows-1250, Győr Gödöllő vevő Budapestről előzmény időszak Szűcs műszaki egyszerű GYŐR",
-        "windows-1254, İstanbul Ayşe Yılmaz Erdoğan Şahin",
-        "MacRoman, Paré Zürich-Genève café",
-        "IBM850, Köln Müller Bär",
-        "windows-1251, Москва",
-        "windows-1253, Αθήνα",
-        "Shift_JIS, 東京"
-    })
-    void eachWordOfAnotherCodePageIsAQuestion(String charset, String words) {
-        for (String word : words.split(" ")) {
-            assertThatThrownBy(() -> TextEncoding.of(word.getBytes(charset), Optional.empty()), word)
-                    .hasMessageContaining("probably not western");
-        }
-    }
+assertThatThrownBy(() -> TextEncoding.of(bytes, Optional.empty())).hasMessage("is not UTF-8 at line 2, character " + character);
+assertThatThrownBy(() -> EncodedText.decode(bytes)).hasMessage("is not UTF-8 at line 2, character " + character);
+assertThat(TextEncoding.of(bytes, Optional.of(charset)).decode(bytes, 0, bytes.length)).endsWith(city);
+}
 
-    @Test
-    void aGuessOfWindows1252EndsWhereUtf8Follows() throws IOException {
-        TextEncoding guess = TextEncoding.of("café".getBytes(ISO_8859_1), Optional.empty());
-        byte[] later = "Köln".getBytes(UTF_8);
+@ParameterizedTest
+@CsvSource({"UTF-16LE, Oslo", "UTF-16BE, Oslo", "UTF-32LE, Oslo", "UTF-32BE, Oslo", "UTF-16LE, город", "UTF-16BE, город"})
+void wideTextNeedsItsMarkAlthoughItsBytesAreValidUtf8(Charset charset, String word) throws IOException {
+byte[] unmarked = (word + "\n").getBytes(charset);
+byte[] marked = ("\uFEFF" + word).getBytes(charset);
 
-        assertThatThrownBy(() -> guess.decode(later, 0, later.length)).hasMessage("character 2 is not windows-1252");
-        assertThatThrownBy(guess.toUtf8(new ByteArrayInputStream(later), "mixed")::readAllBytes)
-                .hasMessage("mixed");
-    }
+assertThatThrownBy(() -> TextEncoding.of(unmarked, Optional.empty())).hasMessageContaining("has a zero at line");
+assertThatThrownBy(() -> EncodedText.decode(unmarked)).hasMessageContaining("has a zero at line");
+assertThat(TextEncoding.of(marked, Optional.of(ISO_8859_1)).charset()).isEqualTo(charset);
+assertThat(EncodedText.decode(marked)).isEqualTo(word);
+}
+
+@Test
+void aDamagedCharacterAmongGoodOnesIsLeftToTheReader() throws IOException {
+byte[] bytes = "Köln Zürich x".getBytes(UTF_8);
+bytes[bytes.length - 1] = (byte) 0xe9;
+TextEncoding encoding = TextEncoding.of(bytes, Optional.empty());
+
+assertThatThrownBy(() -> encoding.decode(bytes, 0, bytes.length)).hasMessage("character 13 is not UTF-8");
+}
 }

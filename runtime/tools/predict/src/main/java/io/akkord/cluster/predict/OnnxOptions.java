@@ -1,5 +1,7 @@
 package io.akkord.cluster.predict;
 
+import io.akkord.api.internal.EncodedText;
+import java.io.CharConversionException;
 import io.akkord.learn.Models;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.model.Model;
@@ -98,13 +100,14 @@ final class OnnxOptions {
             throw new LearnException("both --classes and --classes-file are given; leave one out");
         }
         try {
-            return distinct(Files.readString(classesFile)
-                    .replace("\uFEFF", "")
+            return distinct(EncodedText.decode(Files.readAllBytes(classesFile))
                     .strip()
                     .lines()
                     .map(String::strip)
                     .toList());
-        } catch (IOException e) {
+} catch (CharConversionException e) {
+throw new LearnException(classesFile + " " + e.getMessage() + "; save it as UTF-8", e);
+} catch (IOException e) {
             throw new LearnException(
                     "cannot read the classes from " + classesFile + "; give a local text file in UTF-8", e);
         }

@@ -1,5 +1,7 @@
 package io.akkord.cluster.sql;
 
+import io.akkord.api.internal.EncodedText;
+import java.io.CharConversionException;
 import io.akkord.api.SettingsException;
 import io.akkord.api.internal.os.StandardDevices;
 import io.akkord.cluster.cli.command.ClusterOptions;
@@ -113,13 +115,9 @@ final class SqlCommand implements Callable<Integer> {
 
     private static String decoded(byte[] script, String source) {
         try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(script))
-                    .toString();
-            return text.replaceFirst("^\\uFEFF", "");
-        } catch (CharacterCodingException e) {
-            throw new SettingsException(source + " is not UTF-8; save it in that encoding");
-        }
-    }
+            return EncodedText.decode(script);
+} catch (CharConversionException e) {
+throw new SettingsException(source + " " + e.getMessage() + "; save it as UTF-8");
+}
+}
 }

@@ -1,5 +1,9 @@
 package io.akkord.simulation.workload;
 
+import io.akkord.api.internal.EncodedText;
+import java.io.CharConversionException;
+import java.io.StringReader;
+import java.nio.file.Files;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,7 +60,7 @@ final class StandardTaskGraph {
 
     private static List<List<Token>> lines(Path path, String file) {
         List<List<Token>> lines = new ArrayList<>();
-        try (BufferedReader in = TextEncoding.open(path)) {
+        try (BufferedReader in = new BufferedReader(new StringReader(EncodedText.decode(Files.readAllBytes(path))))) {
             String text = in.readLine();
             for (int line = 1; text != null; line++, text = in.readLine()) {
                 List<Token> found = numbers(text, line, file);
@@ -64,7 +68,9 @@ final class StandardTaskGraph {
                     lines.add(found);
                 }
             }
-        } catch (IOException e) {
+        } catch (CharConversionException e) {
+throw new WorkloadException(file + " " + e.getMessage() + "; save it as UTF-8", e);
+} catch (IOException e) {
             throw new UncheckedIOException("cannot read " + path + ": " + e.getMessage(), e);
         }
         return lines;

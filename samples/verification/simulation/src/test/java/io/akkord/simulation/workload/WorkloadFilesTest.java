@@ -142,7 +142,7 @@ class WorkloadFilesTest {
 
     /** As editors save them on Windows; PowerShell writes UTF-16. */
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false", "UTF-16BE, false"})
+    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-8, false"})
     void theEncodingOfAFileChangesNothing(String charset, boolean mark) throws IOException {
         for (String name : new String[] {"plain.stg", "sums.json", "fork-1.4.json"}) {
             Workload plain = resource(name);

@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
  */
 public record FileSplit(StoredFile file, long from, long to) {
     static final String ENCODING_ADVICE =
-            "; save the file as UTF-8, or read it with lines() and its charset, such as windows-1250";
+            "; save the file as UTF-8, or read it with lines() and its charset, such as windows-1252";
 
     /** Opening a file has its cost too. */
     private static final int MOST_FILES = 256;
@@ -60,7 +60,7 @@ public record FileSplit(StoredFile file, long from, long to) {
                 * (Compression.ofName(file.name()) == Compression.NONE ? 1 : EXPANSION);
     }
 
-    /** @param charset empty if the encoding is to be detected */
+    /** @param charset that of a file without a byte order mark; empty for UTF-8 */
     static StoredText text(Storage storage, StoredFile file, Optional<Charset> charset) throws IOException {
         try {
             return new StoredText(storage, file, charset);
@@ -69,14 +69,7 @@ public record FileSplit(StoredFile file, long from, long to) {
         }
     }
 
-    /** The text of this split's file. The first split of a file reports a guess. */
-    StoredText text(Storage storage, Optional<Charset> charset) throws IOException {
-        StoredText text = text(storage, file, charset);
-        if (from == 0) {
-            text.encoding().logGuess(Location.of(file.url()).toString());
-        }
-        return text;
-    }
+StoredText text(Storage storage, Optional<Charset> charset) throws IOException { return text(storage, file, charset); }
 
     /** @param where such as {@code line 3}; may be empty */
     IOException fault(String where, String what) {

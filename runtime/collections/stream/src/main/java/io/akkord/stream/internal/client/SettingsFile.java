@@ -1,5 +1,8 @@
 package io.akkord.stream.internal.client;
 
+import io.akkord.api.internal.EncodedText;
+import java.io.CharConversionException;
+import java.io.StringReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.api.internal.Redaction;
@@ -22,7 +25,9 @@ public final class SettingsFile {
         if (file.isPresent()) {
             Storage storage = Storage.guarded();
             try (InputStream in = storage.open(storage.stat(file.get()))) {
-                settings.load(new InputStreamReader(in, UTF_8));
+                settings.load(new StringReader(EncodedText.decode(in.readAllBytes())));
+} catch (CharConversionException e) {
+throw new StreamException("the settings file " + Redaction.value(file.get()) + " " + e.getMessage() + "; save it as UTF-8, and start the stream again", e);
             } catch (NoSuchFileException | IllegalArgumentException e) {
                 throw new StreamException(
                         "the settings file " + Redaction.value(file.get())

@@ -59,15 +59,15 @@ class CsvLayoutTest extends WithFiles {
     }
 
     @Test
-    void encodingsAreToldApartOrAskedFor() throws Exception {
+    void anEncodingIsToldByItsMarkOrAskedFor() throws Exception {
         for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE")) {
             write("a.csv", ("\ufeff" + CLEAN).getBytes(Charset.forName(charset)));
             assertClean(csv(CSV));
         }
         for (String charset : List.of("UTF-16LE", "windows-1252")) {
             write("a.csv", CLEAN.getBytes(Charset.forName(charset)));
-            assertClean(csv(CSV));
-            assertGuessed(csv(CSV), charset, "encoding");
+            assertRefused(csv(CSV), "a.csv", " at line ", "encoding");
+assertClean(csv(CSV.withEncoding(charset)));
         }
         write("a.csv", "city\nМосква\n".getBytes(Charset.forName("windows-1251")));
         assertRefused(csv(CSV), "a.csv", "not UTF-8", "encoding");

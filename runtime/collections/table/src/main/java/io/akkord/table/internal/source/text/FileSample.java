@@ -30,7 +30,6 @@ final class FileSample {
     private final Storage storage = Storage.guarded();
     private final TextSettings settings;
     private final Sampler sampler;
-    private final Map<Charset, String> encodingGuesses = new LinkedHashMap<>();
 
     /** The first files that have more rows than were sampled. */
     private final Map<StoredFile, TextFile> unfinished = new LinkedHashMap<>();
@@ -76,9 +75,6 @@ final class FileSample {
         return Math.max(rows, Math.round(allBytes * rows / Math.max(1, bytes)));
     }
 
-    Stream<String> guesses() {
-        return encodingGuesses.values().stream();
-    }
 
     /** Those of the files that can be cut into pieces. */
     Set<StoredFile> cuttable(List<StoredFile> files, RowFormat format) throws IOException {
@@ -93,11 +89,6 @@ final class FileSample {
 
     /** What one file leaves of its share, the next ones get. */
     private void sample(TextFile file) throws IOException {
-        if (settings.encoding().isEmpty() && !file.charset().equals(StandardCharsets.UTF_8)) {
-            encodingGuesses.putIfAbsent(
-                    file.charset(),
-                    FileSet.shown(file.stored()) + " is in " + file.charset() + "; to override, set encoding");
-        }
         long mostBytes = settings.hasDefaultSample() ? SAMPLED_BYTES : Long.MAX_VALUE;
         Sampler.Extent share =
                 new Sampler.Extent((settings.sampleRows() - rows) / filesLeft, (mostBytes - bytes) / filesLeft);

@@ -14,14 +14,13 @@ import java.util.Optional;
 /** A file as UTF-8 without a byte order mark, however it is compressed and encoded. A small one is fetched only once. */
 public final class TextFile {
     private static final String ADVICE =
-            "; specify the encoding, such as encoding = 'windows-1250', 'windows-1251', 'windows-1254',"
-                    + " 'MacRoman' or 'Shift_JIS'";
+            "; specify the encoding, such as encoding = 'windows-1252', 'windows-1251', 'Shift_JIS' or 'UTF-16LE'";
 
-    private final Storage storage;
+private final Storage storage;
     private final StoredFile stored;
     private final StoredText text;
 
-    /** @param encoding empty if it is to be guessed */
+    /** @param encoding empty for UTF-8 */
     public TextFile(StoredFile stored, String encoding) throws IOException {
         this(Storage.guarded(), stored, encoding, 0);
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The options of all text formats.
  *
- * @param encoding empty if it is to be guessed
+ * @param encoding empty for UTF-8
  * @param sampleRows {@link Long#MAX_VALUE} for all
  * @param explicitSampleRows present if the user has asked for exactly as many rows as the default sample has
  */
