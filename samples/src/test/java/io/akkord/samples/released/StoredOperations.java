@@ -55,9 +55,10 @@ final class StoredOperations {
                 .map(site -> (MethodHandleEntry)
                         site.invokedynamic().bootstrap().arguments().get(1))
                 .map(called -> line(
-                                called.reference().owner().asInternalName(),
-                                called.reference().name().stringValue(),
-                                called.reference().type().stringValue(), called.kind()));
+                        called.reference().owner().asInternalName(),
+                        called.reference().name().stringValue(),
+                        called.reference().type().stringValue(),
+                        called.kind()));
     }
 
     private static String line(String owner, String method, String descriptor, int kind) {
@@ -99,8 +100,12 @@ final class StoredOperations {
                         : type.isInterface()
                                 ? MethodHandleInfo.REF_invokeInterface
                                 : MethodHandleInfo.REF_invokeVirtual;
-                if (operations.contains(
-                        line(type.getName(), method.getName(), MethodType.methodType(method.getReturnType(), method.getParameterTypes()).descriptorString(), kind))) {
+                if (operations.contains(line(
+                        type.getName(),
+                        method.getName(),
+                        MethodType.methodType(method.getReturnType(), method.getParameterTypes())
+                                .descriptorString(),
+                        kind))) {
                     Arrays.stream(method.getGenericParameterTypes()).forEach(shapes::with);
                 }
             }

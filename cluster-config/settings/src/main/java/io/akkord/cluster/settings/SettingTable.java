@@ -248,8 +248,7 @@ public final class SettingTable {
             List.of(RESOURCES.path(), USERS.path(), POOLS.path(), "akkord.dispatchers");
 
     /** Read by collections and the log, which know no configuration, from Java's system properties; these are a part of ours, too. */
-    static final List<String> SYSTEM_PROPERTIES =
-            List.of("akkord.array.native", "akkord.image.kernel", LogFields.FORMAT);
+    static final List<String> SYSTEM_PROPERTIES = List.of("akkord.array.native", LogFields.FORMAT);
 
     private SettingTable() {}
 

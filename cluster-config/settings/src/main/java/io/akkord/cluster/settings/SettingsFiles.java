@@ -1,16 +1,16 @@
 package io.akkord.cluster.settings;
 
-import io.akkord.api.internal.EncodedText;
-import java.io.CharConversionException;
-import java.nio.charset.Charset;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValue;
 import io.akkord.api.SettingsException;
+import io.akkord.api.internal.EncodedText;
 import io.akkord.api.internal.Redaction;
+import java.io.CharConversionException;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -183,14 +183,14 @@ public final class SettingsFiles {
     private static String text(Path file) {
         try {
             byte[] bytes = Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
-Charset charset = EncodedText.marked(bytes).orElse(StandardCharsets.UTF_8);
-if (!charset.equals(StandardCharsets.UTF_8)) {
-throw new CharConversionException("is " + charset + ", which HOCON does not read");
-}
-return EncodedText.decode(bytes);
-} catch (CharConversionException e) {
-throw new SettingsException(file + " " + e.getMessage() + "; save it as UTF-8");
-} catch (IOException e) {
+            Charset charset = EncodedText.marked(bytes).orElse(StandardCharsets.UTF_8);
+            if (!charset.equals(StandardCharsets.UTF_8)) {
+                throw new CharConversionException("is " + charset + ", which HOCON does not read");
+            }
+            return EncodedText.decode(bytes);
+        } catch (CharConversionException e) {
+            throw new SettingsException(file + " " + e.getMessage() + "; save it as UTF-8");
+        } catch (IOException e) {
             return "";
         }
     }

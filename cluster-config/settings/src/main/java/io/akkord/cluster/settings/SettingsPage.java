@@ -84,8 +84,7 @@ public final class SettingsPage {
 
             The following options take effect only as system properties of a node's JVM:
 
-            - `-Dakkord.array.native=false` makes a worker compute arrays in plain Java instead of OpenBLAS.
-            - `-Dakkord.image.kernel=java` makes a worker read and process images in plain Java instead of OpenCV.
+            - `-Dakkord.array.native=false` is accepted and has no effect.
             - `-Dakkord.log.format=json` makes any node [log in JSON](../guides/observability/monitoring.md#logs-in-json),
               with fields for the graph, task and attempt.
 

@@ -70,7 +70,8 @@ class SettingsFilesTest {
         refused(TEXT, StandardCharsets.UTF_16BE).hasMessageContaining("save it as UTF-8");
         refused(TEXT.replace('\n', '\r'), StandardCharsets.UTF_8).hasMessageContaining("CR alone");
         refused(TEXT, StandardCharsets.ISO_8859_1)
-                .hasMessageContaining("is not UTF-8 at line").hasMessageContaining("save it as UTF-8");
+                .hasMessageContaining("is not UTF-8 at line")
+                .hasMessageContaining("save it as UTF-8");
     }
 
     @ParameterizedTest

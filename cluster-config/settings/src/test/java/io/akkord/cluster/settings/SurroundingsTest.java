@@ -53,10 +53,10 @@ class SurroundingsTest {
 
     @Test
     void whatOnlyJavaReadsIsRefusedInAFile() {
-        Config file = ConfigFactory.parseString("akkord.array.native = false");
+        Config file = ConfigFactory.parseString("akkord.log.format = json");
         assertThatThrownBy(() -> SettingsReader.read(ConfigLayers.forNode(file)))
                 .isInstanceOf(SettingsException.class)
-                .hasMessageContaining("Start Java with -Dakkord.array.native=false");
+                .hasMessageContaining("Start Java with -Dakkord.log.format=json");
     }
 
     @Test

@@ -3,7 +3,7 @@
  * {@link io.akkord.array.Chunked}, and with {@link io.akkord.array.ChunkedArrays} for files.
  *
  * <p>Applications need only this package. Expressions are immutable and thread-safe, and run when a session computes
- * them. The implementation uses native BLAS and LAPACK where available, and aircompressor for compressed files.
+ * them. The implementation uses OpenBLAS, and aircompressor for compressed files.
  */
 @NullMarked
 package io.akkord.array;

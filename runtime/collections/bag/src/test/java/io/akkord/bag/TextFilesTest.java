@@ -122,7 +122,8 @@ class TextFilesTest extends InlineBags {
     void anEncodingIsNeverGuessed() throws IOException {
         String file = file("legacy", "Köln\n".getBytes(ISO_8859_1));
 
-        assertThat(failureOf(bags.lines(file))).hasMessageContainingAll(file + " is not UTF-8 at line 1, character 2", "lines() and its charset");
+        assertThat(failureOf(bags.lines(file)))
+                .hasMessageContainingAll(file + " is not UTF-8 at line 1, character 2", "lines() and its charset");
         assertThat(failureOf(bags.lines(file, UTF_8))).hasMessageContaining("line 1: character 2 is not UTF-8");
     }
 

@@ -4,6 +4,7 @@ import io.akkord.image.internal.EncodedImage;
 import io.akkord.image.internal.Overlay;
 import io.akkord.image.internal.kernel.Kernel;
 import io.akkord.image.internal.kernel.Picture;
+import io.akkord.image.kernel.Cropping;
 import io.akkord.image.raster.Box;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;
@@ -66,7 +67,7 @@ public record Image(String name, byte[] bytes) {
 
     /** Creates an image from pixels. */
     public static Image of(String name, Raster raster) {
-        try (Picture picture = Kernel.best().of(raster)) {
+        try (Picture picture = Kernel.load().of(raster)) {
             return new Image(name, picture.encode(raster.bits() > Byte.SIZE ? "png" : "bmp", OutputFiles.QUALITY));
         }
     }
@@ -167,9 +168,9 @@ public record Image(String name, byte[] bytes) {
         int top = rounded(box.y(), 0, whole.height() - 1);
         int width = rounded(box.x() + box.width(), left + 1, whole.width()) - left;
         int height = rounded(box.y() + box.height(), top + 1, whole.height()) - top;
-        try (Picture part = Kernel.java().of(whole).apply(new ImageStep.Crop(left, top, width, height))) {
-            return of(name + OutputFiles.CROP + left + "," + top + "," + width + "," + height, part.raster());
-        }
+        return of(
+                name + OutputFiles.CROP + left + "," + top + "," + width + "," + height,
+                Cropping.crop(whole, new ImageStep.Crop(left, top, width, height)));
     }
 
     private static int rounded(double value, int least, int most) {

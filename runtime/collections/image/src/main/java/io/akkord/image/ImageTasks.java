@@ -93,7 +93,7 @@ public final class ImageTasks {
         try {
             Decoding decoding =
                     new Decoding(work.mostPixels(), work.keepsDepth().orElse(false), 1);
-            read = Kernel.best().decode(file, bytes(file), decoding);
+            read = Kernel.load().decode(file, bytes(file), decoding);
         } catch (IOException | ImageException e) {
             String why = e instanceof ImageException
                     ? String.valueOf(e.getMessage())
@@ -122,7 +122,7 @@ public final class ImageTasks {
     }
 
     private static <T> Processed<T> onRaster(Work work, String name, Raster raster, Function<Picture, T> end) {
-        return new Processed<>(name, run(work, name, Kernel.best().of(raster), end), "");
+        return new Processed<>(name, run(work, name, Kernel.load().of(raster), end), "");
     }
 
     /** The picture is closed whatever happens; a step that fails names the image. */

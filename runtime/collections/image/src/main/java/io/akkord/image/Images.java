@@ -208,7 +208,7 @@ public final class Images {
      * @throws io.akkord.image.raster.ImageException if the image is damaged or exceeds {@link ImageBag#MOST_PIXELS}
      */
     public static Raster decode(String name, byte[] encoded) {
-        try (Picture picture = Kernel.best().decode(name, encoded, new Decoding(ImageBag.MOST_PIXELS, true, 1))) {
+        try (Picture picture = Kernel.load().decode(name, encoded, new Decoding(ImageBag.MOST_PIXELS, true, 1))) {
             return picture.raster();
         }
     }

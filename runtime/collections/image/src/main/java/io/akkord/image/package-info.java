@@ -3,8 +3,7 @@
  * pipeline is journaled and resumed like any other graph.
  *
  * <p>Start with {@link io.akkord.image.Images}, or with {@link io.akkord.image.LargeImages} for images that exceed one
- * task's memory. Pipelines are lazy, immutable and thread-safe. The implementation uses OpenCV where available and
- * falls back to Java elsewhere.
+ * task's memory. Pipelines are lazy, immutable and thread-safe. The implementation uses OpenCV.
  */
 @NullMarked
 package io.akkord.image;

@@ -66,13 +66,13 @@ class ImageBagTest {
                 .allMatch(name -> name.endsWith("a.jpg") || name.endsWith("b.png"));
         assertThat(saved).hasSize(2);
         Raster expected = TestImages.apply(
-                Kernel.best(),
+                Kernel.load(),
                 TestImages.of(80, 60, 3, 1),
                 new ImageStep.Grey(),
                 new ImageStep.Canny(50, 150),
                 new ImageStep.Resize(20, 10, Filter.AREA));
         byte[] written = Files.readAllBytes(folder.resolve("out/b.png"));
-        try (Picture picture = Kernel.best().decode("b.png", written, 1000)) {
+        try (Picture picture = Kernel.load().decode("b.png", written, 1000)) {
             assertThat(picture.raster()).isEqualTo(expected);
         }
         assertThat(saved.get(1).value().bytes()).isEqualTo(written.length);

@@ -69,18 +69,16 @@ class LargeImagesTest {
     }
 
     static Stream<List<ImageStep>> pipelines() {
-        Stream<List<ImageStep>> everywhere = Stream.of(
+        return Stream.of(
                 List.of(new ImageStep.Brightness(0.5), new ImageStep.Contrast(1.4)),
                 List.of(new ImageStep.Grey()),
                 List.of(new ImageStep.RescaleIntensity(30, 180)),
                 List.of(new ImageStep.Blur(0.7)),
                 List.of(new ImageStep.Blur(3.2), new ImageStep.Threshold(90)),
-                List.of(new ImageStep.Sharpen(1.5, 1.1), new ImageStep.Blur(1.3)));
-        Stream<List<ImageStep>> natively = Stream.of(
+                List.of(new ImageStep.Sharpen(1.5, 1.1), new ImageStep.Blur(1.3)),
                 List.of(new ImageStep.Median(2), new ImageStep.Blur(1)),
                 List.of(new ImageStep.Convert(ColourSpace.LAB)),
                 List.of(new ImageStep.Blur(1), new ImageStep.AdaptiveThreshold(5, 3), new ImageStep.Median(1)));
-        return Kernel.best() == Kernel.java() ? everywhere : Stream.concat(everywhere, natively);
     }
 
     @ParameterizedTest
@@ -92,7 +90,7 @@ class LargeImagesTest {
             }
             Raster raster = TestImages.of(WIDTH, HEIGHT, channels, 5);
             ImageStep[] all = steps.toArray(ImageStep[]::new);
-            Block whole = block(TestImages.apply(Kernel.best(), raster, all));
+            Block whole = block(TestImages.apply(Kernel.load(), raster, all));
             for (int side : SIDES) {
                 assertThat(compute(LargeImages.apply(cut(block(raster), side), all)))
                         .as("%d channels in chunks of %d", channels, side)

@@ -4,9 +4,21 @@ import io.akkord.image.internal.kernel.Kernel;
 import io.akkord.image.internal.kernel.Picture;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
+import java.awt.color.ColorSpace;
+import java.awt.image.BufferedImage;
+import java.awt.image.DataBuffer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import javax.imageio.IIOImage;
+import javax.imageio.ImageIO;
+import javax.imageio.ImageTypeSpecifier;
+import javax.imageio.ImageWriteParam;
+import javax.imageio.ImageWriter;
+import javax.imageio.stream.MemoryCacheImageOutputStream;
 
 /** Images with edges, slopes, curves and noise, the same for the same seed. */
 public final class TestImages {
@@ -73,9 +85,45 @@ public final class TestImages {
         }
     }
 
+    /** Encodes with the JDK, so that the readers do not only see files of OpenCV. */
     public static byte[] encode(Raster raster, String format) {
-        try (Picture picture = Kernel.java().of(raster)) {
-            return picture.encode(format, 95);
+        BufferedImage image = raster.bits() == Short.SIZE
+                ? ImageTypeSpecifier.createInterleaved(
+                                ColorSpace.getInstance(
+                                        raster.channels() == 1 ? ColorSpace.CS_GRAY : ColorSpace.CS_sRGB),
+                                IntStream.range(0, raster.channels()).toArray(),
+                                DataBuffer.TYPE_USHORT,
+                                false,
+                                false)
+                        .createBufferedImage(raster.width(), raster.height())
+                : new BufferedImage(
+                        raster.width(),
+                        raster.height(),
+                        raster.channels() == 1 ? BufferedImage.TYPE_BYTE_GRAY : BufferedImage.TYPE_3BYTE_BGR);
+        image.getRaster()
+                .setPixels(
+                        0,
+                        0,
+                        raster.width(),
+                        raster.height(),
+                        IntStream.range(0, raster.pixels().length)
+                                .map(raster::value)
+                                .toArray());
+        ImageWriter writer = ImageIO.getImageWritersByFormatName(format).next();
+        ImageWriteParam settings = writer.getDefaultWriteParam();
+        if (format.equals("jpeg")) {
+            settings.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);
+            settings.setCompressionQuality(0.95f);
         }
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new MemoryCacheImageOutputStream(bytes)) {
+            writer.setOutput(out);
+            writer.write(null, new IIOImage(image, null, null), settings);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            writer.dispose();
+        }
+        return bytes.toByteArray();
     }
 }

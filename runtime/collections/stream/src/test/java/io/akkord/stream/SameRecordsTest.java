@@ -106,7 +106,7 @@ class SameRecordsTest extends StreamFixture {
     static Stream<Named<Saving>> causes() {
         return Stream.of(
                 Named.of("is not UTF-8", text -> text.replace("Köln", "Rīga").getBytes("windows-1257")),
-Named.of("UTF-16 without a byte order mark", text -> text.getBytes("UTF-16LE")),
+                Named.of("UTF-16 without a byte order mark", text -> text.getBytes("UTF-16LE")),
                 Named.of("a tar archive", text -> compressed(Compression.GZIP, tarred(text))),
                 Named.of("an Excel workbook", text -> zipped("[Content_Types].xml", text)),
                 Named.of("truncated", text -> Arrays.copyOf(compressed(Compression.GZIP, text.getBytes(UTF_8)), 40)),
@@ -168,12 +168,13 @@ Named.of("UTF-16 without a byte order mark", text -> text.getBytes("UTF-16LE")),
         server.start();
         try {
             String site = "http://localhost:" + server.getAddress().getPort();
-String url = site + "/UTF-8";
-assertThat(tables.csv(url).toBag(String.class).toList()).containsExactly("Łódź");
-assertThat(all(streams.text(CsvFiles.in(url)), TO_THE_END)).containsExactly("{\"city\":\"Łódź\"}");
-assertThat(bags.lines(url).toList()).containsExactly("city", "Łódź");
-assertThatThrownBy(() -> bags.lines(site + "/windows-1250").toList()).hasMessageContaining("is not UTF-8 at line 2");
-} finally {
+            String url = site + "/UTF-8";
+            assertThat(tables.csv(url).toBag(String.class).toList()).containsExactly("Łódź");
+            assertThat(all(streams.text(CsvFiles.in(url)), TO_THE_END)).containsExactly("{\"city\":\"Łódź\"}");
+            assertThat(bags.lines(url).toList()).containsExactly("city", "Łódź");
+            assertThatThrownBy(() -> bags.lines(site + "/windows-1250").toList())
+                    .hasMessageContaining("is not UTF-8 at line 2");
+        } finally {
             server.stop(0);
         }
     }

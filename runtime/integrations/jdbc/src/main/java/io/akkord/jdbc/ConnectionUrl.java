@@ -1,10 +1,10 @@
 package io.akkord.jdbc;
 
-import io.akkord.api.internal.EncodedText;
-import java.io.CharConversionException;
 import io.akkord.api.SettingsException;
+import io.akkord.api.internal.EncodedText;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.table.SqlScript;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -88,8 +88,8 @@ record ConnectionUrl(String address, SharedSession.Key session, Optional<String>
         }
         try {
             return SqlScript.statements(EncodedText.decode(Files.readAllBytes(Path.of(init.get()))));
-} catch (CharConversionException e) {
-throw new IOException("the init script " + init.get() + " " + e.getMessage() + "; save it as UTF-8", e);
+        } catch (CharConversionException e) {
+            throw new IOException("the init script " + init.get() + " " + e.getMessage() + "; save it as UTF-8", e);
         } catch (IOException e) {
             throw new IOException("the init script " + init.get() + " cannot be read; specify a SQL file in UTF-8", e);
         }

@@ -1,8 +1,6 @@
 package io.akkord.storage;
 
-import io.airlift.compress.zstd.ZstdOutputStream;
 import io.akkord.storage.internal.zstd.NativeZstd;
-import io.akkord.storage.internal.zstd.ZstdFrames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,25 +27,16 @@ final class Codecs {
                         .setInputStream(in)
                         .setDecompressConcatenated(true)
                         .get();
-            case ZSTD -> zstdDecoder(in);
+            case ZSTD -> NativeZstd.decoder(in);
             case BZIP2 -> new BZip2CompressorInputStream(in, true);
             case XZ -> new XZInputStream(in, XZ_MEMORY_KIB);
             case ZIP -> new ZippedFile(in);
         };
     }
 
-    /** The decoder in Java serves where zstd-jni is absent or cannot load. It reads no long windows and no skippable frames. */
-    private static InputStream zstdDecoder(InputStream in) throws IOException {
-        try {
-            return NativeZstd.decoder(in);
-        } catch (LinkageError unavailable) {
-            return new ZstdFrames(in);
-        }
-    }
-
     static OutputStream encoder(Compression kind, OutputStream out) throws IOException {
         return switch (kind) {
-            case ZSTD -> new ZstdOutputStream(out);
+            case ZSTD -> NativeZstd.encoder(out);
             case BZIP2 -> new BZip2CompressorOutputStream(out);
             case XZ -> new XZOutputStream(out, new LZMA2Options(3));
             default -> throw new IllegalArgumentException(kind + " can only be read; write GZIP, ZSTD, BZIP2 or XZ");

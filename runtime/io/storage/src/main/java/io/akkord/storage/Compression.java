@@ -111,15 +111,15 @@ public enum Compression {
                 case GZIP -> new GZIPOutputStream(out, BUFFER_BYTES);
                 default -> Codecs.encoder(this, out);
             };
-        } catch (NoClassDefFoundError e) {
+        } catch (LinkageError e) {
             throw librariesMissing(e);
         }
     }
 
-    IOException librariesMissing(NoClassDefFoundError cause) {
+    IOException librariesMissing(LinkageError cause) {
         return new IOException(
-                "For " + ending + " files add the dependencies org.apache.commons:commons-compress, org.tukaani:xz and"
-                        + " io.airlift:aircompressor",
+                "The library for " + ending + " files does not load (" + cause + "). Add the dependencies"
+                        + " org.apache.commons:commons-compress, org.tukaani:xz and com.github.luben:zstd-jni, and let java.io.tmpdir allow execution",
                 cause);
     }
 

@@ -35,7 +35,7 @@ final class DecompressedStream extends BlockStream {
             boolean isCut = e instanceof EOFException || "Truncated source".equals(e.getMessage());
             String why = isCut ? "it is truncated" : e.getMessage();
             throw new IOException(name + " cannot be read as " + kind.name().toLowerCase(Locale.ROOT) + ": " + why, e);
-        } catch (NoClassDefFoundError e) {
+        } catch (LinkageError e) {
             throw kind.librariesMissing(e);
         }
     }

@@ -70,7 +70,7 @@ record ProductSample(int n, int block) implements ArraySample {
     private double[] direct() {
         double[] direct = new double[n * n];
         try (Session inline = new InlineSession()) {
-            Dense.Product<double[]> product = Dense.best().product(n, n);
+            Dense.Product<double[]> product = Dense.load().product(n, n);
             product.add(
                     left().compute(inline).doubles(),
                     0,

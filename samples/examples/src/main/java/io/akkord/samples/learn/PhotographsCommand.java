@@ -47,7 +47,7 @@ public final class PhotographsCommand extends TrainingCommand {
             Raster photograph = Photographs.read(name);
             Path own = Files.createDirectories(all.resolve(name));
             for (int i = 0; i < VARIANTS; i++) {
-                try (Picture variant = Kernel.best().of(Photographs.variant(photograph, i))) {
+                try (Picture variant = Kernel.load().of(Photographs.variant(photograph, i))) {
                     Files.write(own.resolve(i + ".jpg"), variant.encode("jpeg", QUALITY));
                 }
             }

@@ -111,7 +111,7 @@ public final class EncodedImage {
                     null);
         }
         try {
-            return Kernel.best().decode(name, bytes, new Decoding(MOST_PIXELS, keepsDepth, reduction));
+            return Kernel.load().decode(name, bytes, new Decoding(MOST_PIXELS, keepsDepth, reduction));
         } catch (ImageException e) {
             throw damaged(String.valueOf(e.getMessage()), e);
         }

@@ -6,7 +6,6 @@ import static org.bytedeco.opencv.global.opencv_imgproc.LINE_AA;
 import io.akkord.image.internal.kernel.Kernel;
 import io.akkord.image.raster.Raster;
 import java.text.Normalizer;
-import java.util.Optional;
 import org.bytedeco.opencv.global.opencv_core;
 import org.bytedeco.opencv.global.opencv_imgproc;
 import org.bytedeco.opencv.opencv_core.Mat;
@@ -21,16 +20,14 @@ final class Lettering {
 
     private Lettering() {}
 
-    /** Returns how much ink each pixel of a line of text has, or nothing if OpenCV is not available. */
-    @SuppressWarnings("ReferenceEquality")
-    static Optional<Raster> of(String text, int height) {
-        if (Kernel.best() == Kernel.java()) {
-            return Optional.empty();
-        }
+    /** Returns how much ink each pixel of a line of text has. */
+    static Raster of(String text, int height) {
+        // This explains what is missing if OpenCV does not load.
+        Kernel.load();
         String plain = Normalizer.normalize(text, Normalizer.Form.NFKD)
                 .replaceAll("\\p{M}", "")
                 .replaceAll("[^ -~]", "?");
-        return Optional.of(Native.render(plain.substring(0, Math.min(plain.length(), MOST_LETTERS)), height));
+        return Native.render(plain.substring(0, Math.min(plain.length(), MOST_LETTERS)), height);
     }
 
     /** This class is loaded only where OpenCV is. */

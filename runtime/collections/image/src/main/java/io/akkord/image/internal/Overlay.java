@@ -71,13 +71,11 @@ public final class Overlay {
 
     /** Writes black letters on a colored field above a point, or as near to that as the image allows. */
     private void label(String text, int x, int y, int colour) {
-        Lettering.of(text, Math.max(SMALLEST_LETTER, longerSide() / PIXELS_PER_LETTER))
-                .ifPresent(ink -> {
-                    int left = Math.max(0, Math.min(x, canvas.width() - ink.width()));
-                    int top = Math.max(0, y - ink.height());
-                    fill(left, top, ink.width(), ink.height(), colour);
-                    paint(left, top, ink.width(), ink.height(), 0, (column, row) -> ink.sample(column, row, 0));
-                });
+        Raster ink = Lettering.of(text, Math.max(SMALLEST_LETTER, longerSide() / PIXELS_PER_LETTER));
+        int left = Math.max(0, Math.min(x, canvas.width() - ink.width()));
+        int top = Math.max(0, y - ink.height());
+        fill(left, top, ink.width(), ink.height(), colour);
+        paint(left, top, ink.width(), ink.height(), 0, (column, row) -> ink.sample(column, row, 0));
     }
 
     private void fill(int left, int top, int width, int height, int colour) {

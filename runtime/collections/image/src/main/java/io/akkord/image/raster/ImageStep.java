@@ -77,7 +77,7 @@ public sealed interface ImageStep {
 
     /**
      * Converts an RGB image to another color space, with OpenCV's scaling of the channels to bytes. With 16 bits, the
-     * channels are the same fractions of white. This step requires OpenCV.
+     * channels are the same fractions of white.
      *
      * @param to the target color space
      */
@@ -121,8 +121,7 @@ public sealed interface ImageStep {
     record Turn(int quarters) implements ImageStep {}
 
     /**
-     * Rotates an image around its center, preserving its size and filling uncovered areas with black. This step
-     * requires OpenCV.
+     * Rotates an image around its center, preserving its size and filling uncovered areas with black.
      *
      * @param degrees the clockwise angle
      */
@@ -153,7 +152,7 @@ public sealed interface ImageStep {
     }
 
     /**
-     * Replaces each pixel with the median of the surrounding square. This step requires OpenCV.
+     * Replaces each pixel with the median of the surrounding square.
      *
      * @param radius the number of pixels on each side of the center
      */
@@ -200,8 +199,7 @@ public sealed interface ImageStep {
     record Otsu() implements ImageStep {}
 
     /**
-     * Converts an image to black and white by comparing each gray value with a local threshold. This step requires
-     * OpenCV.
+     * Converts an image to black and white by comparing each gray value with a local threshold.
      *
      * @param radius the radius of the square over which the local mean is computed
      * @param offset the amount subtracted from the mean; pixels above the result become white

@@ -7,7 +7,6 @@ import io.akkord.image.TestImages;
 import io.akkord.image.internal.kernel.Kernel;
 import io.akkord.image.internal.kernel.OrbFeatures;
 import io.akkord.image.internal.kernel.Picture;
-import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
 import java.util.List;
@@ -43,7 +42,7 @@ class FeatureTest {
     void brightnessChangesGradientsLittleAndBlocksAreOfLengthOne() {
         Raster raster = TestImages.of(64, 48, 3, 4);
         float[] blocks = Feature.Hog.DEFAULT.of(raster);
-        float[] dim = Feature.Hog.DEFAULT.of(TestImages.apply(Kernel.java(), raster, new ImageStep.Brightness(0.6)));
+        float[] dim = Feature.Hog.DEFAULT.of(TestImages.apply(Kernel.load(), raster, new ImageStep.Brightness(0.6)));
         assertThat(blocks).hasSize(7 * 5 * 36);
         double product = 0;
         for (int i = 0; i < blocks.length; i++) {
@@ -54,9 +53,9 @@ class FeatureTest {
 
     @Test
     void keyPointsAreFoundAgainInATurnedImage() {
-        Raster raster = TestImages.apply(Kernel.best(), TestImages.of(240, 200, 1, 8), new ImageStep.Blur(1));
+        Raster raster = TestImages.apply(Kernel.load(), TestImages.of(240, 200, 1, 8), new ImageStep.Blur(1));
         KeyPoints here = keyPoints(raster);
-        KeyPoints turned = keyPoints(TestImages.apply(Kernel.best(), raster, new ImageStep.Turn(2)));
+        KeyPoints turned = keyPoints(TestImages.apply(Kernel.load(), raster, new ImageStep.Turn(2)));
         assertThat(here.count()).isGreaterThan(50);
         int foundAgain = 0;
         for (int i = 0; i < here.count(); i++) {
@@ -71,7 +70,7 @@ class FeatureTest {
     }
 
     private static KeyPoints keyPoints(Raster raster) {
-        try (Picture picture = Kernel.best().of(raster)) {
+        try (Picture picture = Kernel.load().of(raster)) {
             return OrbFeatures.of(picture, 200);
         }
     }
@@ -80,9 +79,6 @@ class FeatureTest {
     void whatCannotBeIsRefused() {
         assertThatThrownBy(() -> Feature.Hog.DEFAULT.of(TestImages.of(15, 40, 1, 0)))
                 .hasMessageContaining("15x40, smaller than one block");
-        assertThatThrownBy(() -> OrbFeatures.of(Kernel.java().of(TestImages.of(9, 9, 1, 0)), 5))
-                .isInstanceOf(ImageException.class)
-                .hasMessageContaining("need OpenCV");
     }
 
     @Test
@@ -105,8 +101,8 @@ class FeatureTest {
             assertThat(Feature.Hog.DEFAULT.of(raster))
                     .containsExactly(Feature.Hog.DEFAULT.of(bytes), Offset.offset(1e-4f));
         }
-        try (Picture one = Kernel.best().of(bytes);
-                Picture other = Kernel.best().of(wide)) {
+        try (Picture one = Kernel.load().of(bytes);
+                Picture other = Kernel.load().of(wide)) {
             assertThat(OrbFeatures.of(other, 50).descriptors())
                     .isNotEmpty()
                     .isEqualTo(OrbFeatures.of(one, 50).descriptors());

@@ -33,7 +33,7 @@ class SegmentationTest {
     void componentsAreThoseOfOpenCv() {
         for (int seed = 0; seed < 6; seed++) {
             Raster binary = TestImages.apply(
-                    Kernel.java(), TestImages.of(83, 57, 1, seed), new ImageStep.Threshold(70 + 10 * seed));
+                    Kernel.load(), TestImages.of(83, 57, 1, seed), new ImageStep.Threshold(70 + 10 * seed));
             for (boolean corners : new boolean[] {false, true}) {
                 Segments found = new Segmentation.Components(corners).of(binary);
                 try (Mat image = new Mat(57, 83, 0);
@@ -135,7 +135,7 @@ class SegmentationTest {
         assertThat(components.of(dark).labels()).isEqualTo(components.of(bytes).labels());
         assertThat(new Segmentation.Watershed(6.0 / 257, 10).of(dark).count()).isEqualTo(7);
         assertThat(components
-                        .of(TestImages.apply(Kernel.best(), dark, new ImageStep.Otsu()))
+                        .of(TestImages.apply(Kernel.load(), dark, new ImageStep.Otsu()))
                         .count())
                 .isEqualTo(6);
     }

@@ -131,7 +131,7 @@ public record Augmentation(double white, boolean flips, int shift, double crop, 
     }
 
     private static Raster changed(Raster image, List<ImageStep> steps) {
-        Picture picture = Kernel.best().of(image);
+        Picture picture = Kernel.load().of(image);
         try {
             for (ImageStep step : steps) {
                 picture = picture.apply(step);

@@ -1,29 +1,26 @@
 package io.akkord.stream.file;
 
-import io.akkord.api.internal.EncodedText;
-import io.akkord.stream.value.StreamException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.akkord.api.internal.EncodedText;
 import io.akkord.formats.text.BinaryFormat;
 import io.akkord.formats.text.LineEnds;
 import io.akkord.formats.text.LineScanner;
 import io.akkord.formats.text.TextEncoding;
-import io.akkord.formats.text.UnreadableText;
 import io.akkord.storage.Storage;
 import io.akkord.storage.internal.store.BlockStream;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
+import io.akkord.stream.value.StreamException;
 import java.io.CharConversionException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The lines in a range of one file of a {@link Folder}. After a byte order mark, UTF-16 and UTF-32 become UTF-8 at once. Other bytes stay as they are, because a
@@ -34,12 +31,11 @@ final class FileLines {
     private static final String ADVICE = "; save the file as UTF-8, or read it with a decoder of your own";
     private static final int MAX_LINE_BYTES = 1 << 30;
 
-    
     private final TextEncoding unicode;
     private final Optional<String> refusal;
 
     private FileLines(String name, byte[] head) {
-        
+
         this.unicode = TextEncoding.ofMark(head);
         this.refusal = BinaryFormat.of(head).map(format -> name + " is not text but " + format.description());
     }
@@ -56,10 +52,11 @@ final class FileLines {
                     // Bytes that were appended after the batch had been planned must not change how it is decoded.
                     byte[] head = file.read(start, Math.min(start + TextEncoding.HEAD_BYTES, range.end()));
                     if (EncodedText.isUnmarkedUtf16(head)) {
-throw new StreamException(file.url() + " has zeros in its first line, as UTF-16 without a byte order mark does;"
-+ " save the file as UTF-8, or leave it out with matching()");
-}
-new FileLines(file.url(), head).split(file, start, range, each);
+                        throw new StreamException(
+                                file.url() + " has zeros in its first line, as UTF-16 without a byte order mark does;"
+                                        + " save the file as UTF-8, or leave it out with matching()");
+                    }
+                    new FileLines(file.url(), head).split(file, start, range, each);
                 } finally {
                     requireInPlace(folder, file, memo);
                 }
@@ -129,17 +126,21 @@ new FileLines(file.url(), head).split(file, start, range, each);
     }
 
     /** @throws IllegalArgumentException if the file is not text, or the line is not UTF-8 */
-private byte[] requireText(byte[] line) {
-if (refusal.isPresent()) { throw new IllegalArgumentException(refusal.get()); }
-try {
-if (unicode.isUtf8()) { unicode.decode(line, 0, line.length); }
-return line;
-} catch (CharConversionException e) {
-throw new IllegalArgumentException(e.getMessage() + ADVICE, e);
-}
-}
+    private byte[] requireText(byte[] line) {
+        if (refusal.isPresent()) {
+            throw new IllegalArgumentException(refusal.get());
+        }
+        try {
+            if (unicode.isUtf8()) {
+                unicode.decode(line, 0, line.length);
+            }
+            return line;
+        } catch (CharConversionException e) {
+            throw new IllegalArgumentException(e.getMessage() + ADVICE, e);
+        }
+    }
 
-private static boolean isBlank(byte[] line) {
+    private static boolean isBlank(byte[] line) {
         for (byte character : line) {
             if (character != ' ' && character != '\t') {
                 return false;

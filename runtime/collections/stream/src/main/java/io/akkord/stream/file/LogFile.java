@@ -3,7 +3,6 @@ package io.akkord.stream.file;
 import io.akkord.api.internal.EncodedText;
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.formats.text.BinaryFormat;
-import io.akkord.formats.text.TextEncoding;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;

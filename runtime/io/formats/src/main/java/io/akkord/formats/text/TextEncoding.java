@@ -1,18 +1,14 @@
 package io.akkord.formats.text;
 
-import io.akkord.api.internal.EncodedText;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.akkord.api.internal.EncodedText;
 import java.io.CharConversionException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,57 +18,72 @@ import java.util.Optional;
  */
 public record TextEncoding(Charset charset, int markBytes) {
 
-public static final TextEncoding PLAIN_UTF_8 = new TextEncoding(UTF_8, 0);
+    public static final TextEncoding PLAIN_UTF_8 = new TextEncoding(UTF_8, 0);
 
-/** So many of the first bytes of a file are checked before it is read. */
-public static final int HEAD_BYTES = 64 << 10;
+    /** So many of the first bytes of a file are checked before it is read. */
+    public static final int HEAD_BYTES = 64 << 10;
 
-/**
- * Decides by the byte order mark, else by what is given, and otherwise for UTF-8.
- *
- * @throws UnreadableText if the file is binary, or needs an encoding that is not given
- */
-public static TextEncoding of(byte[] head, Optional<Charset> given) throws UnreadableText {
-Optional<BinaryFormat> binary = BinaryFormat.of(head);
-if (binary.isPresent()) {
-throw new UnreadableText("is not text but " + binary.get().description(), false);
-}
-TextEncoding marked = ofMark(head);
-if (marked.markBytes > 0) { return marked; }
-if (given.isEmpty()) { requireUtf8(head); }
-return new TextEncoding(given.orElse(UTF_8), 0);
-}
+    /**
+     * Decides by the byte order mark, else by what is given, and otherwise for UTF-8.
+     *
+     * @throws UnreadableText if the file is binary, or needs an encoding that is not given
+     */
+    public static TextEncoding of(byte[] head, Optional<Charset> given) throws UnreadableText {
+        Optional<BinaryFormat> binary = BinaryFormat.of(head);
+        if (binary.isPresent()) {
+            throw new UnreadableText("is not text but " + binary.get().description(), false);
+        }
+        TextEncoding marked = ofMark(head);
+        if (marked.markBytes > 0) {
+            return marked;
+        }
+        if (given.isEmpty()) {
+            requireUtf8(head);
+        }
+        return new TextEncoding(given.orElse(UTF_8), 0);
+    }
 
-/** Returns the encoding of the byte order mark, and otherwise UTF-8. */
-public static TextEncoding ofMark(byte[] head) {
-return EncodedText.marked(head).map(charset -> new TextEncoding(charset, EncodedText.mark(charset).length)).orElse(PLAIN_UTF_8);
-}
+    /** Returns the encoding of the byte order mark, and otherwise UTF-8. */
+    public static TextEncoding ofMark(byte[] head) {
+        return EncodedText.marked(head)
+                .map(charset -> new TextEncoding(charset, EncodedText.mark(charset).length))
+                .orElse(PLAIN_UTF_8);
+    }
 
-/**
- * Refuses a file in another encoding as a whole, so that its rows are not skipped as damaged. A damaged character among
- * good ones is left to the reader.
- */
-private static void requireUtf8(byte[] head) throws UnreadableText {
-String text = new String(head, UTF_8);
-if (EncodedText.isUnmarkedUtf16(head) || text.startsWith("\0\0") || hasWideLineEnd(head)) {
-throw new UnreadableText("has a zero at " + EncodedText.positionAfter(text.substring(0, text.indexOf(0)))
-+ ", as binary files and UTF-16 without a byte order mark do", true);
-}
-CharBuffer good = CharBuffer.allocate(head.length);
-if (text.indexOf('\ufffd') >= 0
-&& UTF_8.newDecoder().decode(ByteBuffer.wrap(head), good, head.length < HEAD_BYTES).isError()
-&& text.chars().filter(c -> c >= 0x80).map(c -> c == '\ufffd' ? -1 : 1).sum() < 0) {
-throw new UnreadableText("is not UTF-8 at " + EncodedText.positionAfter(good.flip().toString()), true);
-}
-}
+    /**
+     * Refuses a file in another encoding as a whole, so that its rows are not skipped as damaged. A damaged character among
+     * good ones is left to the reader.
+     */
+    private static void requireUtf8(byte[] head) throws UnreadableText {
+        String text = new String(head, UTF_8);
+        if (EncodedText.isUnmarkedUtf16(head) || text.startsWith("\0\0") || hasWideLineEnd(head)) {
+            throw new UnreadableText(
+                    "has a zero at " + EncodedText.positionAfter(text.substring(0, text.indexOf(0)))
+                            + ", as binary files and UTF-16 without a byte order mark do",
+                    true);
+        }
+        CharBuffer good = CharBuffer.allocate(head.length);
+        if (text.indexOf('\ufffd') >= 0
+                && UTF_8.newDecoder()
+                        .decode(ByteBuffer.wrap(head), good, head.length < HEAD_BYTES)
+                        .isError()
+                && text.chars()
+                                .filter(c -> c >= 0x80)
+                                .map(c -> c == '\ufffd' ? -1 : 1)
+                                .sum()
+                        < 0) {
+            throw new UnreadableText(
+                    "is not UTF-8 at " + EncodedText.positionAfter(good.flip().toString()), true);
+        }
+    }
 
-/** Text in other scripts may have no zeros in UTF-16, except in its line ends. */
-private static boolean hasWideLineEnd(byte[] head) {
-int end = LineEnds.ASCII.first(head, 0, head.length);
-return (end ^ 1) < head.length && end < head.length && head[end ^ 1] == 0;
-}
+    /** Text in other scripts may have no zeros in UTF-16, except in its line ends. */
+    private static boolean hasWideLineEnd(byte[] head) {
+        int end = LineEnds.ASCII.first(head, 0, head.length);
+        return (end ^ 1) < head.length && end < head.length && head[end ^ 1] == 0;
+    }
 
-public boolean isUtf8() {
+    public boolean isUtf8() {
         return charset.equals(UTF_8);
     }
 
@@ -93,12 +104,14 @@ public boolean isUtf8() {
     public String decode(byte[] bytes, int from, int to) throws CharConversionException {
         String text = new String(bytes, from, to - from, charset);
         // The replacement character may also stand in the file.
-if (text.indexOf('\ufffd') >= 0) {
-CharBuffer good = CharBuffer.allocate(to - from);
-if (charset.newDecoder().decode(ByteBuffer.wrap(bytes, from, to - from), good, true).isError()) {
-throw new CharConversionException("character " + (good.position() + 1) + " is not " + charset);
-}
-}
-return text;
-}
+        if (text.indexOf('\ufffd') >= 0) {
+            CharBuffer good = CharBuffer.allocate(to - from);
+            if (charset.newDecoder()
+                    .decode(ByteBuffer.wrap(bytes, from, to - from), good, true)
+                    .isError()) {
+                throw new CharConversionException("character " + (good.position() + 1) + " is not " + charset);
+            }
+        }
+        return text;
+    }
 }

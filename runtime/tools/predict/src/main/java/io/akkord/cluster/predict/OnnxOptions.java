@@ -1,13 +1,13 @@
 package io.akkord.cluster.predict;
 
 import io.akkord.api.internal.EncodedText;
-import java.io.CharConversionException;
 import io.akkord.learn.Models;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;
 import io.akkord.learn.onnx.internal.OnnxSignature;
 import io.akkord.learn.onnx.internal.format.OnnxFile;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,9 +105,9 @@ final class OnnxOptions {
                     .lines()
                     .map(String::strip)
                     .toList());
-} catch (CharConversionException e) {
-throw new LearnException(classesFile + " " + e.getMessage() + "; save it as UTF-8", e);
-} catch (IOException e) {
+        } catch (CharConversionException e) {
+            throw new LearnException(classesFile + " " + e.getMessage() + "; save it as UTF-8", e);
+        } catch (IOException e) {
             throw new LearnException(
                     "cannot read the classes from " + classesFile + "; give a local text file in UTF-8", e);
         }

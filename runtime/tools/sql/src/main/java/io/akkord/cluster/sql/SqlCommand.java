@@ -1,16 +1,13 @@
 package io.akkord.cluster.sql;
 
-import io.akkord.api.internal.EncodedText;
-import java.io.CharConversionException;
 import io.akkord.api.SettingsException;
+import io.akkord.api.internal.EncodedText;
 import io.akkord.api.internal.os.StandardDevices;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.table.SqlScript;
+import java.io.CharConversionException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -116,8 +113,8 @@ final class SqlCommand implements Callable<Integer> {
     private static String decoded(byte[] script, String source) {
         try {
             return EncodedText.decode(script);
-} catch (CharConversionException e) {
-throw new SettingsException(source + " " + e.getMessage() + "; save it as UTF-8");
-}
-}
+        } catch (CharConversionException e) {
+            throw new SettingsException(source + " " + e.getMessage() + "; save it as UTF-8");
+        }
+    }
 }

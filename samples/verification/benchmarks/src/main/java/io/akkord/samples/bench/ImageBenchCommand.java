@@ -58,7 +58,7 @@ public final class ImageBenchCommand implements Callable<Integer> {
         options.check();
         photos.check();
         RunDirectory directory = run.directory("images");
-        terminal.say("images  " + photos.describe() + " by " + Kernel.best().name() + ", " + options.describe()
+        terminal.say("images  " + photos.describe() + " by " + Kernel.load().name() + ", " + options.describe()
                 + "   files: " + directory.path());
         List<Double> seconds = new ArrayList<>();
         List<Double> cpu = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class ImageBenchCommand implements Callable<Integer> {
         Json outcome = Json.object()
                 .put("benchmark", "images")
                 .put("images", count)
-                .put("kernel", Kernel.best().name())
+                .put("kernel", Kernel.load().name())
                 .put("seconds", median)
                 .put("runs", seconds)
                 .put("firstSeconds", cold)

@@ -1,12 +1,12 @@
 package io.akkord.simulation.workload;
 
 import io.akkord.api.internal.EncodedText;
-import java.io.CharConversionException;
-import java.io.StringReader;
-import java.nio.file.Files;
 import java.io.BufferedReader;
+import java.io.CharConversionException;
 import java.io.IOException;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,8 +69,8 @@ final class StandardTaskGraph {
                 }
             }
         } catch (CharConversionException e) {
-throw new WorkloadException(file + " " + e.getMessage() + "; save it as UTF-8", e);
-} catch (IOException e) {
+            throw new WorkloadException(file + " " + e.getMessage() + "; save it as UTF-8", e);
+        } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + path + ": " + e.getMessage(), e);
         }
         return lines;

@@ -1,6 +1,7 @@
 package io.akkord.array.internal.dense;
 
 import io.akkord.array.ComplexArray;
+import io.akkord.storage.internal.natives.NativeArtifact;
 
 /**
  * Dense linear algebra on matrices in Java arrays, row after row. Operands stay as they are unless a method says so. What
@@ -9,13 +10,14 @@ import io.akkord.array.ComplexArray;
  */
 public interface Dense {
 
-    /** What is used here: native, unless it does not load or the system property {@code akkord.array.native} is false. */
-    static Dense best() {
-        return DenseBackend.BEST;
+    /** @throws IllegalStateException if OpenBLAS does not load, with the remedy */
+    static Dense load() {
+        try {
+            return NativeDense.INSTANCE;
+        } catch (LinkageError e) {
+            throw new IllegalStateException(NativeArtifact.OPENBLAS.explain(e), e);
+        }
     }
-
-    /** Whether it is native. */
-    boolean isNative();
 
     /** A product of {@code rows x columns} that is summed up. */
     Product<double[]> product(int rows, int columns);

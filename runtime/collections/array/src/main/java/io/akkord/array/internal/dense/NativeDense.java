@@ -4,18 +4,14 @@ import io.akkord.array.ComplexArray;
 import org.bytedeco.openblas.global.openblas;
 
 /** OpenBLAS, with one thread a call. Operands of products are copied to memory outside the heap. */
-public final class NativeDense implements Dense {
+final class NativeDense implements Dense {
 
-    /** Loads the library; throws a LinkageError if there is none for this platform. */
-    public NativeDense() {
+    static final Dense INSTANCE = new NativeDense();
+
+    private NativeDense() {
         openblas.blas_set_num_threads(1);
         // NaNs are numbers like others: they go through, as in NumPy.
         openblas.LAPACKE_set_nancheck(0);
-    }
-
-    @Override
-    public boolean isNative() {
-        return true;
     }
 
     static int order(boolean transposed) {

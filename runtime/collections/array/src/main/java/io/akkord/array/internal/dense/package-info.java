@@ -1,4 +1,4 @@
-/** Dense linear algebra on one block: native where OpenBLAS loads, plain Java elsewhere. Internal. */
+/** Dense linear algebra on one block, with OpenBLAS. Internal. */
 @NullMarked
 package io.akkord.array.internal.dense;
 

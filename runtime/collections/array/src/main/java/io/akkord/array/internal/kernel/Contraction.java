@@ -93,13 +93,13 @@ public final class Contraction {
         void sum(int number, List<Block> as, List<Block> bs, Block to) {
             int at = number * rows * columns;
             if (to.data() instanceof double[] values) {
-                sum(number, as, bs, Block::doubles, Dense.best().product(rows, columns))
+                sum(number, as, bs, Block::doubles, Dense.load().product(rows, columns))
                         .get(values, at);
             } else if (to.data() instanceof float[] values) {
-                sum(number, as, bs, Block::floats, Dense.best().floatProduct(rows, columns))
+                sum(number, as, bs, Block::floats, Dense.load().floatProduct(rows, columns))
                         .get(values, at);
             } else if (to.data() instanceof ComplexArray values) {
-                sum(number, as, bs, Block::complexes, Dense.best().complexProduct(rows, columns))
+                sum(number, as, bs, Block::complexes, Dense.load().complexProduct(rows, columns))
                         .get(values, at);
             } else {
                 for (int i = 0; i < as.size(); i++) {

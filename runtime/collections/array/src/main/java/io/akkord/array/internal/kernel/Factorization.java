@@ -22,7 +22,7 @@ public final class Factorization {
         double[] q = new double[m * k];
         double[] r = new double[k * n];
         if (k > 0) {
-            TallQr.qr(Dense.best(), a.doubles(), m, n, q, r);
+            TallQr.qr(Dense.load(), a.doubles(), m, n, q, r);
         }
         return List.of(Block.of(q, m, k), Block.of(r, k, n));
     }
@@ -37,7 +37,7 @@ public final class Factorization {
         int rows = a.shape()[0];
         int columns = b.shape()[1];
         Block product = Block.of(new double[rows * columns], rows, columns);
-        Dense.Product<double[]> sum = Dense.best().product(rows, columns);
+        Dense.Product<double[]> sum = Dense.load().product(rows, columns);
         sum.add(a.doubles(), 0, false, b.doubles(), 0, false, a.shape()[1]);
         sum.get(product.doubles(), 0);
         return product;
@@ -52,7 +52,7 @@ public final class Factorization {
         double[] s = new double[k];
         double[] vt = new double[k * n];
         if (k > 0) {
-            Dense.best().svd(a.doubles(), m, n, u, s, vt);
+            Dense.load().svd(a.doubles(), m, n, u, s, vt);
         }
         return List.of(Block.of(u, m, k), new Block(new int[] {k}, s), Block.of(vt, k, n));
     }
@@ -60,7 +60,7 @@ public final class Factorization {
     /** The lower factor. */
     public static Block cholesky(Block a) {
         double[] factor = a.doubles().clone();
-        if (!Dense.best().cholesky(factor, a.shape()[0])) {
+        if (!Dense.load().cholesky(factor, a.shape()[0])) {
             throw new ArithmeticException("Matrix is not positive definite");
         }
         return new Block(a.shape(), factor);
@@ -69,7 +69,7 @@ public final class Factorization {
     /** {@code a - l r^T}. */
     public static Block lessProduct(Block a, Block l, Block r) {
         double[] product = new double[a.size()];
-        Dense.Product<double[]> sum = Dense.best().product(a.shape()[0], a.shape()[1]);
+        Dense.Product<double[]> sum = Dense.load().product(a.shape()[0], a.shape()[1]);
         sum.add(l.doubles(), 0, false, r.doubles(), 0, true, l.shape()[1]);
         sum.get(product, 0);
         double[] from = a.doubles();
@@ -82,7 +82,7 @@ public final class Factorization {
     /** The x of {@code x l^T = a}, l lower triangular. */
     public static Block solveRight(Block a, Block l) {
         Block turned = Rearrangement.transpose(new int[] {1, 0}, a);
-        Dense.best().solveTriangular(l.doubles(), l.shape()[0], true, false, false, turned.doubles(), a.shape()[0]);
+        Dense.load().solveTriangular(l.doubles(), l.shape()[0], true, false, false, turned.doubles(), a.shape()[0]);
         return Rearrangement.transpose(new int[] {1, 0}, turned);
     }
 
@@ -103,7 +103,7 @@ public final class Factorization {
             }
         }
         double[] x = b.doubles().clone();
-        Dense.best()
+        Dense.load()
                 .solveTriangular(
                         t.doubles(), n, triangle.lower(), false, triangle.transposed(), x, b.size() / Math.max(1, n));
         return new Block(b.shape(), x);

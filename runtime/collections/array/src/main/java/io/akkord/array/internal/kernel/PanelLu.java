@@ -30,7 +30,7 @@ public final class PanelLu {
             Arrays.setAll(pivots, i -> i);
         } else {
             double[] below = Arrays.copyOfRange(all, from * n, all.length);
-            Dense.best().lu(below, m, n, pivots);
+            Dense.load().lu(below, m, n, pivots);
             System.arraycopy(below, 0, all, from * n, below.length);
         }
         for (int i = 0; i < n; i++) {
@@ -47,7 +47,7 @@ public final class PanelLu {
         double[] all = exchanged(from, step.get(1), to);
         double[] lower = square(panel, from);
         double[] top = Arrays.copyOfRange(all, from * width, (from + b) * width);
-        Dense.best().solveTriangular(lower, b, true, true, false, top, width);
+        Dense.load().solveTriangular(lower, b, true, true, false, top, width);
         System.arraycopy(top, 0, all, from * width, top.length);
         subtract(panel, from + b, panel.shape()[0], top, all, width);
         return new Block(to.shape(), all);
@@ -66,7 +66,7 @@ public final class PanelLu {
                 throw new ArithmeticException("Singular matrix");
             }
         }
-        Dense.best().solveTriangular(upper, b, false, false, false, x, width);
+        Dense.load().solveTriangular(upper, b, false, false, false, x, width);
         System.arraycopy(x, 0, all, from * width, x.length);
         subtract(panel, 0, from, x, all, width);
         return new Block(to.shape(), all);
@@ -118,7 +118,7 @@ public final class PanelLu {
             return;
         }
         double[] product = new double[rows * width];
-        Dense.Product<double[]> sum = Dense.best().product(rows, width);
+        Dense.Product<double[]> sum = Dense.load().product(rows, width);
         sum.add(panel.doubles(), from * b, false, x, 0, false, b);
         sum.get(product, 0);
         for (int i = 0; i < product.length; i++) {

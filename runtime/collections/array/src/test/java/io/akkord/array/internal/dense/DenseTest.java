@@ -7,19 +7,15 @@ import static org.assertj.core.api.Assertions.within;
 import io.akkord.array.ComplexArray;
 import java.util.Arrays;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
-/** Both kernels keep the equations that define what they compute. */
+/** The operations keep the equations that define them. */
 class DenseTest {
 
     private static final double CLOSE = 1e-11;
     private static final int[][] SIZES = {{1, 1}, {3, 3}, {5, 2}, {2, 5}, {40, 7}, {33, 33}, {70, 65}};
 
-    static Stream<Dense> kernels() {
-        return Stream.of(new JavaDense(), Dense.best());
-    }
+    private final Dense dense = Dense.load();
 
     private static double[] random(int size, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
@@ -53,9 +49,8 @@ class DenseTest {
     }
 
     /** The last two are added up in several passes. */
-    @ParameterizedTest
-    @MethodSource("kernels")
-    void productsAreSumsOfProducts(Dense dense) {
+    @Test
+    void productsAreSumsOfProducts() {
         for (int[] size :
                 new int[][] {{1, 1, 1}, {3, 5, 2}, {17, 70, 13}, {64, 9, 65}, {3, 700, 1030}, {1030, 700, 3}}) {
             for (boolean at : new boolean[] {false, true}) {
@@ -70,9 +65,8 @@ class DenseTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("kernels")
-    void complexProductsAreThoseOfTheirParts(Dense dense) {
+    @Test
+    void complexProductsAreThoseOfTheirParts() {
         int m = 5;
         int k = 300;
         int n = 1030;
@@ -98,9 +92,8 @@ class DenseTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("kernels")
-    void qIsOrthonormalAndTimesRGivesTheMatrix(Dense dense) {
+    @Test
+    void qIsOrthonormalAndTimesRGivesTheMatrix() {
         for (int[] size : SIZES) {
             int m = size[0];
             int n = size[1];
@@ -122,9 +115,8 @@ class DenseTest {
         return one;
     }
 
-    @ParameterizedTest
-    @MethodSource("kernels")
-    void singularValuesFallAndGiveTheMatrixBack(Dense dense) {
+    @Test
+    void singularValuesFallAndGiveTheMatrixBack() {
         for (int[] size : SIZES) {
             int m = size[0];
             int n = size[1];
@@ -146,9 +138,8 @@ class DenseTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("kernels")
-    void singularVectorsAreOfLengthOneWhateverTheRank(Dense dense) {
+    @Test
+    void singularVectorsAreOfLengthOneWhateverTheRank() {
         double[] tiny = random(12, 5);
         Arrays.setAll(tiny, i -> tiny[i] * 1e-200);
         for (double[] a : new double[][] {new double[12], filled(12, 1), filled(12, 1e200), tiny}) {
@@ -175,9 +166,8 @@ class DenseTest {
         return values;
     }
 
-    @ParameterizedTest
-    @MethodSource("kernels")
-    void whatDependsOnANaNIsNaN(Dense dense) {
+    @Test
+    void whatDependsOnANaNIsNaN() {
         double[] q = new double[6];
         double[] r = new double[4];
         dense.qr(new double[] {1, 2, Double.NaN, 4, 5, 6}, 3, 2, q, r);
@@ -193,9 +183,8 @@ class DenseTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("kernels")
-    void theCholeskyFactorTimesItsTransposeGivesTheMatrix(Dense dense) {
+    @Test
+    void theCholeskyFactorTimesItsTransposeGivesTheMatrix() {
         for (int n : new int[] {1, 4, 50}) {
             double[] half = random(n * n, n);
             double[] a = naive(half, false, half, true, n, n, n);
@@ -210,9 +199,8 @@ class DenseTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("kernels")
-    void luFactorsGiveTheExchangedMatrix(Dense dense) {
+    @Test
+    void luFactorsGiveTheExchangedMatrix() {
         for (int[] size : new int[][] {{1, 1}, {6, 6}, {30, 8}}) {
             int m = size[0];
             int n = size[1];
@@ -244,9 +232,8 @@ class DenseTest {
         assertThat(dense.lu(new double[4], 2, 2, new int[2])).isFalse();
     }
 
-    @ParameterizedTest
-    @MethodSource("kernels")
-    void triangularSystemsAreSolved(Dense dense) {
+    @Test
+    void triangularSystemsAreSolved() {
         int n = 9;
         double[] t = random(n * n, 3);
         for (int i = 0; i < n; i++) {

@@ -69,7 +69,9 @@ public record FileSplit(StoredFile file, long from, long to) {
         }
     }
 
-StoredText text(Storage storage, Optional<Charset> charset) throws IOException { return text(storage, file, charset); }
+    StoredText text(Storage storage, Optional<Charset> charset) throws IOException {
+        return text(storage, file, charset);
+    }
 
     /** @param where such as {@code line 3}; may be empty */
     IOException fault(String where, String what) {

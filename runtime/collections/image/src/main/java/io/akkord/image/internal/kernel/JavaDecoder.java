@@ -94,9 +94,7 @@ public final class JavaDecoder {
         ImageFormat format = ImageFormat.of(file);
         if (format == ImageFormat.GIF) {
             Raster whole = new GifScreen(file).read();
-            return part.isEmpty()
-                    ? whole
-                    : GeometricSteps.crop(whole, new Crop(part.x, part.y, part.width, part.height));
+            return part.isEmpty() ? whole : Cropping.crop(whole, new Crop(part.x, part.y, part.width, part.height));
         }
         BufferedImage image = JdkReader.read(file, reader -> {
             ImageReadParam param = reader.getDefaultReadParam();
@@ -129,7 +127,7 @@ public final class JavaDecoder {
     }
 
     /** Copies interleaved samples of three channels, the first and the third of each pixel exchanged. */
-    static void swapRedAndBlue(byte[] from, byte[] to) {
+    private static void swapRedAndBlue(byte[] from, byte[] to) {
         for (int at = 0; at < to.length; at += 3) {
             to[at] = from[at + 2];
             to[at + 1] = from[at + 1];

@@ -5,67 +5,20 @@ import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
 import java.util.function.IntToDoubleFunction;
 
-/** Steps from raster to raster, without native code. */
+/** The steps that OpenCV lacks, or has only for bytes. */
 final class JavaSteps {
 
     private JavaSteps() {}
 
+    /** @param raster gray, unless the step rescales it */
     static Raster apply(Raster raster, ImageStep step) {
-        if (step instanceof ImageStep.Brightness brightness) {
-            return each(raster, raster.bits(), value -> value * brightness.factor());
-        } else if (step instanceof ImageStep.Contrast contrast) {
-            int middle = 128 * Depth.level(raster);
-            return each(raster, raster.bits(), value -> (value - middle) * contrast.factor() + middle);
-        } else if (step instanceof ImageStep.RescaleIntensity range) {
-            return rescale(raster, range);
-        } else if (step instanceof ImageStep.Grey) {
-            return grey(raster);
-        } else if (step instanceof ImageStep.Resize resize) {
-            Raster resized = Depth.blackLike(raster, resize.width(), resize.height());
-            Resampling.resize(raster, resized, resize.filter());
-            return resized;
-        } else if (step instanceof ImageStep.Blur blur) {
-            return rounded(raster, Convolution.gaussian(raster, blur.sigma()));
-        } else if (step instanceof ImageStep.Sharpen sharpen) {
-            return sharpen(raster, sharpen);
-        } else if (step instanceof ImageStep.Threshold threshold) {
-            return above(grey(raster), threshold.level() * Depth.level(raster));
-        } else if (step instanceof ImageStep.Otsu) {
-            Raster grey = grey(raster);
-            return above(grey, Otsu.level(grey));
-        } else if (step instanceof ImageStep.Canny canny) {
-            return CannyEdges.of(grey(raster), canny.low(), canny.high());
-        } else {
-            return moved(raster, step);
-        }
-    }
-
-    private static Raster moved(Raster raster, ImageStep step) {
-        if (step instanceof ImageStep.Crop crop) {
-            GeometricSteps.requireWithin(crop, raster.width(), raster.height());
-            return GeometricSteps.crop(raster, crop);
-        } else if (step instanceof ImageStep.Turn turn) {
-            return GeometricSteps.turn(raster, turn.quarters());
-        } else if (step instanceof ImageStep.Flip flip) {
-            return GeometricSteps.flip(raster, flip.upsideDown());
-        }
-        throw new ImageException("the step " + step + " needs OpenCV, which does not load here. Use another step, or a"
-                + " platform for which Akkord bundles OpenCV: Linux and macOS on x86-64 and ARM");
-    }
-
-    static Raster grey(Raster raster) {
-        if (raster.channels() == 1) {
-            return raster;
-        }
-        Raster grey = Depth.black(raster.width(), raster.height(), 1, raster.bits());
-        for (int at = 0, pixel = 0; pixel < grey.pixels().length; at += 3, pixel++) {
-            // The weights in units of 1/32768, which they add up to: white stays white, and 16 bits just fit an int.
-            int red = 9798 * raster.value(at);
-            int green = 19235 * raster.value(at + 1);
-            int blue = 3735 * raster.value(at + 2);
-            Depth.set(grey, pixel, (red + green + blue + 16384) >> 15);
-        }
-        return grey;
+        return switch (step) {
+            case ImageStep.RescaleIntensity range -> rescale(raster, range);
+            case ImageStep.Threshold threshold -> above(raster, threshold.level() * Depth.level(raster));
+            case ImageStep.Otsu _ -> above(raster, Otsu.level(raster));
+            case ImageStep.Canny canny -> CannyEdges.of(raster, canny.low(), canny.high());
+            default -> throw new IllegalArgumentException(step + " is a step of OpenCV");
+        };
     }
 
     private static Raster rescale(Raster raster, ImageStep.RescaleIntensity range) {
@@ -95,23 +48,5 @@ final class JavaSteps {
 
     private static int round(double value, int white) {
         return (int) Math.max(0, Math.min(white, Math.rint(value)));
-    }
-
-    private static Raster rounded(Raster like, float[] samples) {
-        Raster to = Depth.blackLike(like, like.width(), like.height());
-        for (int at = 0; at < samples.length; at++) {
-            Depth.set(to, at, round(samples[at], to.white()));
-        }
-        return to;
-    }
-
-    private static Raster sharpen(Raster raster, ImageStep.Sharpen step) {
-        Raster smooth = rounded(raster, Convolution.gaussian(raster, step.sigma()));
-        float[] samples = new float[smooth.pixels().length];
-        for (int at = 0; at < samples.length; at++) {
-            int value = raster.value(at);
-            samples[at] = (float) (value + step.amount() * (value - smooth.value(at)));
-        }
-        return rounded(raster, samples);
     }
 }

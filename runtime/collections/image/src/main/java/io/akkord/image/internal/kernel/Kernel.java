@@ -2,6 +2,7 @@ package io.akkord.image.internal.kernel;
 
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.Raster;
+import io.akkord.storage.internal.natives.NativeArtifact;
 
 /** Who works on pixels. Safe for use by several threads; a picture is for one. */
 public interface Kernel {
@@ -26,13 +27,12 @@ public interface Kernel {
     /** Takes a copy of a raster. */
     Picture of(Raster raster);
 
-    /** OpenCV where it loads, else the JDK. Set the system property {@code akkord.image.kernel=java} to have the JDK. */
-    static Kernel best() {
-        return Kernels.BEST;
-    }
-
-    /** The one without native code. */
-    static Kernel java() {
-        return Kernels.JAVA;
+    /** @throws IllegalStateException if OpenCV does not load, with the remedy */
+    static Kernel load() {
+        try {
+            return OpenCvKernel.INSTANCE;
+        } catch (LinkageError e) {
+            throw new IllegalStateException(NativeArtifact.OPENCV.explain(e), e);
+        }
     }
 }

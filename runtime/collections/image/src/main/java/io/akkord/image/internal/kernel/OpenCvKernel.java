@@ -9,8 +9,10 @@ import io.akkord.image.internal.format.ImageFormat;
 import io.akkord.image.internal.format.ImageHeader;
 import io.akkord.image.internal.format.JpegEnd;
 import io.akkord.image.internal.format.Pages;
+import io.akkord.image.format.UnknownFormatException;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.Raster;
+import java.io.IOException;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.opencv.global.opencv_core;
 import org.bytedeco.opencv.global.opencv_imgcodecs;
@@ -19,16 +21,10 @@ import org.bytedeco.opencv.opencv_core.Mat;
 /** OpenCV, one thread a task: slots share the processors already. */
 final class OpenCvKernel implements Kernel {
 
-    private OpenCvKernel() {}
+    static final OpenCvKernel INSTANCE = new OpenCvKernel();
 
-    /**
-     * Loads the libraries.
-     *
-     * @throws LinkageError if there are none for this platform
-     */
-    static Kernel load() {
+    private OpenCvKernel() {
         opencv_core.setNumThreads(1);
-        return new OpenCvKernel();
     }
 
     @Override
@@ -65,10 +61,21 @@ final class OpenCvKernel implements Kernel {
         throw new ImageException("the image " + name + " is damaged, or in a format that OpenCV does not know");
     }
 
-    private Picture byJdk(String name, byte[] encoded, Decoding decoding) {
-        try (Picture picture = Kernel.java().decode(name, encoded, decoding)) {
-            return of(picture.raster());
+    /** Decodes with the JDK's readers, for the files that OpenCV misreads or refuses. */
+    Picture byJdk(String name, byte[] encoded, Decoding decoding) {
+        ImageHeader header = decoding.check(name, encoded);
+        JpegEnd.check(name, encoded);
+        Pages.warnOfFurther(name, new ByteInput(encoded));
+        Raster stored;
+        try {
+            stored = JavaDecoder.decode(encoded, header, decoding.reductionOf(header), decoding.keepsDepth());
+        } catch (UnknownFormatException e) {
+            throw new ImageException("the image " + name + " cannot be read: " + e.getMessage(), e);
+        } catch (IOException | RuntimeException e) {
+            // The JDK's readers meet some damage with an unchecked exception.
+            throw new ImageException("the image " + name + " is damaged, or not readable here: " + e.getMessage(), e);
         }
+        return Orientation.upright(of(stored), encoded);
     }
 
     /** The flags for a reduction are independent of those for the channels, although their names mention grayscale. */

@@ -155,7 +155,7 @@ final class OpenCvPicture implements Picture {
                 opencv_imgproc.resize(image, next, size, 0, 0, interpolation(resize.filter()));
             }
         } else if (step instanceof ImageStep.Crop crop) {
-            GeometricSteps.requireWithin(crop, image.cols(), image.rows());
+            Cropping.requireWithin(crop, image.cols(), image.rows());
             try (Rect rect = new Rect(crop.x(), crop.y(), crop.width(), crop.height());
                     Mat part = new Mat(image, rect)) {
                 part.copyTo(next);
@@ -220,7 +220,8 @@ final class OpenCvPicture implements Picture {
 
     private void smooth(double sigma, Mat next) {
         // With a side of 0, OpenCV chooses three sigmas for bytes, but four for 16 bits.
-        int side = has16Bits() ? Convolution.side(sigma) : 0;
+        // OpenCV would take four sigmas to either side for 16 bits, but takes three for bytes.
+        int side = has16Bits() ? (int) Math.round(sigma * 6 + 1) | 1 : 0;
         try (Size size = new Size(side, side)) {
             opencv_imgproc.GaussianBlur(image, next, size, sigma);
         }

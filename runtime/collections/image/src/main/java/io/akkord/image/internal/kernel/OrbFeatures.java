@@ -1,7 +1,6 @@
 package io.akkord.image.internal.kernel;
 
 import io.akkord.image.feature.KeyPoints;
-import io.akkord.image.raster.ImageException;
 import org.bytedeco.opencv.opencv_core.KeyPoint;
 import org.bytedeco.opencv.opencv_core.KeyPointVector;
 import org.bytedeco.opencv.opencv_core.Mat;
@@ -14,13 +13,9 @@ public final class OrbFeatures {
 
     /**
      * The clearest key points of a picture, at most so many. ORB is defined for bytes, so it sees the upper 8 of 16 bits.
-     *
-     * @throws ImageException if the picture is not in OpenCV's hands
      */
     public static KeyPoints of(Picture picture, int most) {
-        if (!(picture instanceof OpenCvPicture held)) {
-            throw new ImageException("key points need OpenCV, which does not load here; use histograms or gradients");
-        }
+        OpenCvPicture held = (OpenCvPicture) picture;
         if (held.has16Bits()) {
             try (Picture bytes = held.upperBytes()) {
                 return of(bytes, most);

@@ -1,4 +1,4 @@
-/** What works on pixels: OpenCV, the JDK in its place, and what is written here for both. */
+/** What works on pixels: OpenCV, and Java code for the files and steps that it lacks. */
 @NullMarked
 package io.akkord.image.internal.kernel;
 

@@ -34,7 +34,7 @@ public record TileSteps(List<ImageStep> steps) implements Operation1<Block, Bloc
         if (steps.isEmpty()) {
             return raster;
         }
-        Picture picture = Kernel.best().of(raster);
+        Picture picture = Kernel.load().of(raster);
         try {
             for (ImageStep step : steps) {
                 picture = picture.apply(step);

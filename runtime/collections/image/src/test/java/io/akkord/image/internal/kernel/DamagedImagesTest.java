@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class DamagedImagesTest {
 
-    private static final List<Kernel> BOTH = List.of(Kernel.best(), Kernel.java());
+    private static final List<Kernel> BOTH = List.of(Kernel.load(), new JdkDecoding());
     private static final Raster IMAGE = TestImages.of(64, 48, 3, 1);
 
     @Test
@@ -35,7 +35,7 @@ class DamagedImagesTest {
     void theSizesOfAllFormatsAreReadFromTheirHeaders() {
         for (String format : List.of("png", "jpeg", "bmp", "tiff", "webp")) {
             byte[] encoded;
-            try (Picture picture = Kernel.best().of(IMAGE)) {
+            try (Picture picture = Kernel.load().of(IMAGE)) {
                 encoded = picture.encode(format, 80);
             }
             ImageHeader header = ImageHeader.check("a." + format, encoded, 64 * 48);

@@ -14,7 +14,7 @@ class DecodingTest {
 
     private static final int WIDTH = 67;
     private static final int HEIGHT = 41;
-    private static final List<Kernel> KERNELS = List.of(Kernel.best(), Kernel.java());
+    private static final List<Kernel> KERNELS = List.of(Kernel.load(), new JdkDecoding());
 
     /** Returns slopes that differ by direction and channel, as they are at the middle of each square of a side. */
     private static Raster slopes(int channels, int side) {

@@ -22,8 +22,12 @@ final class JpegFile {
         Raster drawn = TestImages.of(
                 1 + random.nextInt(30), 1 + random.nextInt(30), random.nextBoolean() ? 3 : 1, random.nextLong());
         byte[] plain;
-        try (Picture picture = (random.nextBoolean() ? Kernel.best() : Kernel.java()).of(drawn)) {
-            plain = picture.encode("jpeg", 50 + random.nextInt(51));
+        if (random.nextBoolean()) {
+            try (Picture picture = Kernel.load().of(drawn)) {
+                plain = picture.encode("jpeg", 50 + random.nextInt(51));
+            }
+        } else {
+            plain = TestImages.encode(drawn, "jpeg");
         }
         int orientation = random.nextInt(9);
         boolean profile = drawn.channels() == 3 && random.nextBoolean();
@@ -31,7 +35,7 @@ final class JpegFile {
         int padding = random.nextInt(100) == 0 ? 1 + random.nextInt(3) : 0;
         byte[] file = new JpegFile().write(plain, orientation, profile, padding);
         String name = "%s, orientation %d, profile %s, padding %d.jpg".formatted(drawn, orientation, profile, padding);
-        try (Picture picture = Kernel.best().decode("plain.jpg", plain, 1000)) {
+        try (Picture picture = Kernel.load().decode("plain.jpg", plain, 1000)) {
             return new OddImage(name, file, picture.raster(), orientation);
         }
     }

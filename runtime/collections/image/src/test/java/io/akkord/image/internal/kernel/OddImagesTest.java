@@ -51,7 +51,7 @@ class OddImagesTest {
             OddImage image = maker.of(random);
             String name = "seed " + seed + ", " + image.name();
             Raster bytes = Depth.upperBytes(image.upright());
-            for (Kernel kernel : List.of(Kernel.best(), Kernel.java())) {
+            for (Kernel kernel : List.of(Kernel.load(), new JdkDecoding())) {
                 try (Picture picture = kernel.decode(name, image.file(), 1000)) {
                     assertSame(picture.raster(), bytes, name + " by " + kernel.name());
                 }

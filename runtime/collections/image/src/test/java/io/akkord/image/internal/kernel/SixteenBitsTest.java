@@ -31,7 +31,7 @@ class SixteenBitsTest {
     private static final Decoding FULL = new Decoding(10_000, true, 1);
 
     private static Raster apply(Raster raster, ImageStep step) {
-        return TestImages.apply(Kernel.best(), raster, step);
+        return TestImages.apply(Kernel.load(), raster, step);
     }
 
     static Stream<ImageStep> stepsThatKeepTheDepth() {
@@ -86,13 +86,11 @@ class SixteenBitsTest {
     void aChosenRangeBecomesBytes() {
         Raster values = Raster.of16Bits(2, 1, 3, new short[] {0, 100, 104, 500, 1120, (short) 65_535});
         ImageStep range = new ImageStep.RescaleIntensity(100, 1120);
-        for (Kernel kernel : List.of(Kernel.best(), Kernel.java())) {
-            assertThat(TestImages.apply(kernel, values, range))
-                    .isEqualTo(new Raster(2, 1, 3, new byte[] {0, 0, 1, 100, -1, -1}));
-            assertThatThrownBy(() -> TestImages.apply(kernel, GREYS, range))
-                    .isInstanceOf(ImageException.class)
-                    .hasMessageContaining("needs 16 bits, but the image has 8");
-        }
+        assertThat(TestImages.apply(Kernel.load(), values, range))
+                .isEqualTo(new Raster(2, 1, 3, new byte[] {0, 0, 1, 100, -1, -1}));
+        assertThatThrownBy(() -> TestImages.apply(Kernel.load(), GREYS, range))
+                .isInstanceOf(ImageException.class)
+                .hasMessageContaining("needs 16 bits, but the image has 8");
         assertThatThrownBy(() -> new ImageStep.RescaleIntensity(5, 5)).hasMessageContaining("use 0 to 4");
         assertThatThrownBy(() -> new ImageStep.RescaleIntensity(0, 65_536)).hasMessageContaining("1 to 65535");
     }
@@ -102,7 +100,7 @@ class SixteenBitsTest {
         short[] all = new short[1 << 16];
         IntStream.range(0, all.length).forEach(value -> all[value] = (short) value);
         Raster raster = Raster.of16Bits(256, 256, 1, all);
-        try (OpenCvPicture wide = (OpenCvPicture) Kernel.best().of(raster);
+        try (OpenCvPicture wide = (OpenCvPicture) Kernel.load().of(raster);
                 Picture bytes = wide.upperBytes()) {
             assertThat(bytes.raster()).isEqualTo(Depth.upperBytes(raster));
         }
@@ -112,13 +110,13 @@ class SixteenBitsTest {
     void openCvReadsTiffFilesWithAPredictor() {
         for (int channels : new int[] {1, 3}) {
             Raster raster = TestImages.of16Bits(30, 20, channels, 1);
-            try (OpenCvPicture picture = (OpenCvPicture) Kernel.best().of(raster);
+            try (OpenCvPicture picture = (OpenCvPicture) Kernel.load().of(raster);
                     BytePointer out = new BytePointer()) {
                 opencv_imgcodecs.imencode(".tiff", picture.image(), out);
                 byte[] file = new byte[(int) out.limit()];
                 out.get(file);
-                try (Picture wide = Kernel.best().decode("a.tif", file, FULL);
-                        Picture bytes = Kernel.best().decode("a.tif", file, 10_000)) {
+                try (Picture wide = Kernel.load().decode("a.tif", file, FULL);
+                        Picture bytes = Kernel.load().decode("a.tif", file, 10_000)) {
                     assertThat(wide.raster()).isEqualTo(raster);
                     assertThat(bytes.raster()).isEqualTo(Depth.upperBytes(raster));
                 }
@@ -133,7 +131,7 @@ class SixteenBitsTest {
         signed.getRaster().setSample(1, 1, 0, -1000);
         var file = new ByteArrayOutputStream();
         ImageIO.write(signed, "tiff", file);
-        for (Kernel kernel : List.of(Kernel.best(), Kernel.java())) {
+        for (Kernel kernel : List.of(Kernel.load(), new JdkDecoding())) {
             assertThatThrownBy(() -> kernel.decode("scan.tif", file.toByteArray(), FULL))
                     .hasMessageContaining("scan.tif cannot be read: it has negative samples");
         }

@@ -151,7 +151,7 @@ public final class Lanczos {
             }
             double[] values = new double[size];
             double[] coordinates = new double[size * size];
-            Dense.best().svd(tridiagonal, size, size, new double[size * size], values, coordinates);
+            Dense.load().svd(tridiagonal, size, size, new double[size * size], values, coordinates);
             return new Estimates(basis, values, coordinates, beside[size - 1]);
         }
 

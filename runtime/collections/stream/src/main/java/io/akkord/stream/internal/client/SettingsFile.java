@@ -1,16 +1,13 @@
 package io.akkord.stream.internal.client;
 
 import io.akkord.api.internal.EncodedText;
-import java.io.CharConversionException;
-import java.io.StringReader;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.akkord.api.internal.Redaction;
 import io.akkord.storage.Storage;
 import io.akkord.stream.value.StreamException;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
+import java.io.StringReader;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import java.util.Properties;
@@ -26,8 +23,11 @@ public final class SettingsFile {
             Storage storage = Storage.guarded();
             try (InputStream in = storage.open(storage.stat(file.get()))) {
                 settings.load(new StringReader(EncodedText.decode(in.readAllBytes())));
-} catch (CharConversionException e) {
-throw new StreamException("the settings file " + Redaction.value(file.get()) + " " + e.getMessage() + "; save it as UTF-8, and start the stream again", e);
+            } catch (CharConversionException e) {
+                throw new StreamException(
+                        "the settings file " + Redaction.value(file.get()) + " " + e.getMessage()
+                                + "; save it as UTF-8, and start the stream again",
+                        e);
             } catch (NoSuchFileException | IllegalArgumentException e) {
                 throw new StreamException(
                         "the settings file " + Redaction.value(file.get())

@@ -67,7 +67,7 @@ class CsvLayoutTest extends WithFiles {
         for (String charset : List.of("UTF-16LE", "windows-1252")) {
             write("a.csv", CLEAN.getBytes(Charset.forName(charset)));
             assertRefused(csv(CSV), "a.csv", " at line ", "encoding");
-assertClean(csv(CSV.withEncoding(charset)));
+            assertClean(csv(CSV.withEncoding(charset)));
         }
         write("a.csv", "city\nМосква\n".getBytes(Charset.forName("windows-1251")));
         assertRefused(csv(CSV), "a.csv", "not UTF-8", "encoding");

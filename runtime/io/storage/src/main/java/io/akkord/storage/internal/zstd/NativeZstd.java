@@ -1,11 +1,13 @@
 package io.akkord.storage.internal.zstd;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PushbackInputStream;
 
-/** Decodes zstd with zstd-jni. Only this class needs that library. */
+/** Reads and writes zstd with zstd-jni. Only this class needs that library. */
 public final class NativeZstd {
 
     /** The largest window of {@code zstd --long}, 2 GiB. It lies outside the heap and fills only as data is read. */
@@ -15,6 +17,10 @@ public final class NativeZstd {
 
     public static InputStream decoder(InputStream in) throws IOException {
         return new ZstdInputStreamNoFinalizer(new LastByteAlone(in)).setLongMax(MAX_WINDOW_LOG);
+    }
+
+    public static OutputStream encoder(OutputStream out) throws IOException {
+        return new ZstdOutputStreamNoFinalizer(out).setChecksum(true);
     }
 
     /**

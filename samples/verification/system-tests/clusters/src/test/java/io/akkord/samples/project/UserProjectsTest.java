@@ -89,9 +89,8 @@ final class UserProjectsTest {
     /** In every build, {@code SentCodeClusterTest} starts a program from its source. */
     @Test
     @Tag("release")
-    void aProgramIsStartedFromItsSourceTooAndWithTheOptionsOfCollections() throws Exception {
-        Run run = UserProject.resolve("plain", directory)
-                .runFromSource("-Dakkord.array.native=false", "-Dakkord.image.kernel=java");
+    void aProgramIsStartedFromItsSourceTooAndWithAnOptionThatIsNoSetting() throws Exception {
+        Run run = UserProject.resolve("plain", directory).runFromSource("-Dakkord.log.format=json");
         assertThat(run.out()).as(run.err()).isEqualTo("Word[text=hello, length=5]\n");
     }
 

@@ -78,7 +78,7 @@ public record Triangle(double weight, double[] means, double[] factor) {
         int rows = stacked.length / side;
         int rank = Math.min(rows, side);
         double[] factor = new double[rank * side];
-        Dense.best().qr(stacked, rows, side, new double[rows * rank], factor);
+        Dense.load().qr(stacked, rows, side, new double[rows * rank], factor);
         return factor;
     }
 
@@ -119,7 +119,7 @@ public record Triangle(double weight, double[] means, double[] factor) {
         double[] u = new double[side * side];
         double[] singular = new double[side];
         double[] vt = new double[side * side];
-        Dense.best().svd(matrix, side, side, u, singular, vt);
+        Dense.load().svd(matrix, side, side, u, singular, vt);
         double[] solution = new double[side];
         for (int k = 0; k < side && singular[k] > LEAST_SINGULAR_VALUE * singular[0]; k++) {
             double along = 0;

@@ -5,15 +5,12 @@ import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.store.Concurrently;
 import io.akkord.table.internal.source.file.FileSet;
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Shows a sampler the beginnings of some files. Remote files are fetched concurrently, most by one request. For one thread. */
 final class FileSample {
@@ -74,7 +71,6 @@ final class FileSample {
     long expectedRows(double allBytes) {
         return Math.max(rows, Math.round(allBytes * rows / Math.max(1, bytes)));
     }
-
 
     /** Those of the files that can be cut into pieces. */
     Set<StoredFile> cuttable(List<StoredFile> files, RowFormat format) throws IOException {

@@ -16,7 +16,7 @@ public final class TextFile {
     private static final String ADVICE =
             "; specify the encoding, such as encoding = 'windows-1252', 'windows-1251', 'Shift_JIS' or 'UTF-16LE'";
 
-private final Storage storage;
+    private final Storage storage;
     private final StoredFile stored;
     private final StoredText text;
 

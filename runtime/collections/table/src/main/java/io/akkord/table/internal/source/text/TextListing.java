@@ -24,7 +24,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Lists a table of text files: samples a few of them, and cuts all by their sizes. For one thread. */
 public final class TextListing {
@@ -68,10 +67,8 @@ public final class TextListing {
                 pieces.add(paths.piece(file, i * step, i + 1 == count ? file.size() : (i + 1) * step));
             }
         }
-        List<String> guesses =
-                Stream.concat(sample.guesses(), own.guesses().stream()).toList();
         return paths.listing(
-                new TableFacts(own.label(), own.columns(), own.rows(), own.statistics(), false, guesses),
+                new TableFacts(own.label(), own.columns(), own.rows(), own.statistics(), false, own.guesses()),
                 PartitionPacking.packFiles(
                                 pieces, piece -> plainBytes(piece.file(), piece.to() - piece.from()), partitionBytes)
                         .stream()
