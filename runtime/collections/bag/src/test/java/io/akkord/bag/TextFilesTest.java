@@ -62,7 +62,7 @@ class TextFilesTest extends InlineBags {
                 .hasMessageStartingWith(latin + ", line 20000: character 4 is not UTF-8");
         assertThat(bags.lines(latin, ISO_8859_1).toList()).endsWith("café");
         assertThat(failureOf(bags.lines(cut))).hasMessageContaining("line 2: character 2 is not UTF-16LE");
-        assertThat(failureOf(bags.lines(file("zeros", new byte[9])))).hasMessageContaining("is not text");
+        assertThat(failureOf(bags.lines(file("zeros", new byte[9])))).hasMessageContaining("as binary files");
     }
 
     @Test

@@ -2,9 +2,9 @@ package io.akkord.image;
 
 import io.akkord.image.internal.EncodedImage;
 import io.akkord.image.internal.Overlay;
+import io.akkord.image.internal.kernel.Cropping;
 import io.akkord.image.internal.kernel.Kernel;
 import io.akkord.image.internal.kernel.Picture;
-import io.akkord.image.kernel.Cropping;
 import io.akkord.image.raster.Box;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;

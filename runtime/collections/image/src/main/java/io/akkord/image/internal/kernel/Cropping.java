@@ -1,4 +1,4 @@
-package io.akkord.image.kernel;
+package io.akkord.image.internal.kernel;
 
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep.Crop;

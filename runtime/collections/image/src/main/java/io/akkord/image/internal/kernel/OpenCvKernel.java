@@ -9,7 +9,7 @@ import io.akkord.image.internal.format.ImageFormat;
 import io.akkord.image.internal.format.ImageHeader;
 import io.akkord.image.internal.format.JpegEnd;
 import io.akkord.image.internal.format.Pages;
-import io.akkord.image.format.UnknownFormatException;
+import io.akkord.image.internal.format.UnknownFormatException;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.Raster;
 import java.io.IOException;

@@ -18,7 +18,7 @@ class CsvFilesTest extends WithFiles {
     @Test
     void eachFileMayHaveItsOwnTitlesEncodingAndOrderOfColumns() throws Exception {
         write("a.csv", "city,n\nOslo,1\n");
-        write("b.csv", "Sales\n\nN,City\n2.5,Köln\n".getBytes(StandardCharsets.ISO_8859_1));
+        write("b.csv", "Sales\n\nN,City\n2.5,Köln\n".getBytes(StandardCharsets.UTF_16));
         write("c.csv", "");
         write("d.csv", "city,n\n");
 

@@ -1,8 +1,8 @@
 package io.akkord.learn.tree.internal.lightgbm;
 
-import io.akkord.learn.internal.fitting.Interrupts;
 import static java.lang.foreign.MemorySegment.ofArray;
 
+import io.akkord.learn.internal.fitting.Interrupts;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

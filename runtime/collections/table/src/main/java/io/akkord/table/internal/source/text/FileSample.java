@@ -3,7 +3,6 @@ package io.akkord.table.internal.source.text;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.store.Concurrently;
-import io.akkord.table.internal.source.file.FileSet;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
