@@ -12,7 +12,7 @@ import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.explain.Explainer;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.Recipient;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.chain.RecordDecoder;
 import io.akkord.persistence.schema.GraphEventSchema;

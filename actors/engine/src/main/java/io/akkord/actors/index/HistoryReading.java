@@ -2,11 +2,11 @@ package io.akkord.actors.index;
 
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.GraphId;
+import io.akkord.core.supervisor.TaskResult;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.InlineBatch;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.supervisor.status.TaskResult;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.chain.RecordDecoder;

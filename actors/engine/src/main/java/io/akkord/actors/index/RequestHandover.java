@@ -4,7 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import io.akkord.api.GraphId;
-import io.akkord.core.supervisor.requests.HeldRequests;
+import io.akkord.core.supervisor.host.HeldRequests;
 import io.akkord.execution.clock.AwakeClock;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -19,7 +19,7 @@ import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.space.SpaceLevel;
-import io.akkord.core.supervisor.requests.HeldRequests;
+import io.akkord.core.supervisor.host.HeldRequests;
 import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.space.SpaceGauge;
 import io.akkord.persistence.index.IndexCodec;

@@ -3,7 +3,7 @@ package io.akkord.actors.statistics;
 import io.akkord.api.GraphStatus.State;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.scaling.Demand;
-import io.akkord.core.supervisor.dispatch.WorkSurvey;
+import io.akkord.core.supervisor.WorkSurvey;
 import java.util.List;
 import java.util.stream.Stream;
 

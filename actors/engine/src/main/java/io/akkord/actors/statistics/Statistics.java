@@ -12,7 +12,7 @@ import io.akkord.core.scaling.Demand;
 import io.akkord.core.scaling.DemandGaps;
 import io.akkord.core.scaling.DesiredWorkers;
 import io.akkord.core.scaling.LongestRuns;
-import io.akkord.core.supervisor.dispatch.WorkSurvey;
+import io.akkord.core.supervisor.WorkSurvey;
 import io.akkord.execution.clock.AwakeClock;
 import java.time.Duration;
 import java.util.List;

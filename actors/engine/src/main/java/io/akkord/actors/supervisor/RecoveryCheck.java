@@ -2,7 +2,7 @@ package io.akkord.actors.supervisor;
 
 import io.akkord.api.GraphId;
 import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.core.supervisor.lifecycle.Supervisor;
+import io.akkord.core.supervisor.host.Supervisor;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.KnownEnds;

@@ -5,11 +5,11 @@ import static java.util.stream.Collectors.toSet;
 
 import io.akkord.api.GraphId;
 import io.akkord.core.name.NameRecord;
-import io.akkord.core.name.Stragglers;
 import io.akkord.core.space.RetentionPolicy;
+import io.akkord.core.supervisor.Stragglers;
+import io.akkord.core.supervisor.TaskResult;
 import io.akkord.core.supervisor.event.InlineBatch;
 import io.akkord.core.supervisor.state.GraphState;
-import io.akkord.core.supervisor.status.TaskResult;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.checkpoint.StoreRows;

@@ -5,7 +5,7 @@ import io.akkord.core.explain.Explanation.Candidate;
 import io.akkord.core.explain.Explanation.End;
 import io.akkord.core.explain.Explanation.Reason;
 import io.akkord.core.message.ToWorker;
-import io.akkord.core.supervisor.dispatch.PlacementReplay;
+import io.akkord.core.supervisor.PlacementReplay;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.GraphEvent.TasksDispatched;
 import io.akkord.core.supervisor.state.WorkerTable;

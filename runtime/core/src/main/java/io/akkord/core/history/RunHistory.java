@@ -4,11 +4,11 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.explain.EventSink;
 import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.supervisor.Summaries;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.WorkerTable;
-import io.akkord.core.supervisor.status.Summaries;
 import java.util.ArrayList;
 import java.util.List;
 

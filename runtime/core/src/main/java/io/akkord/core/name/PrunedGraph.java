@@ -7,7 +7,7 @@ import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.name.NameRecord.Output;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
-import io.akkord.core.supervisor.status.TaskResult;
+import io.akkord.core.supervisor.TaskResult;
 import java.util.ArrayList;
 import java.util.List;
 

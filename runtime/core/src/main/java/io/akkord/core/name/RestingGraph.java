@@ -6,11 +6,11 @@ import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.graph.Provenance;
+import io.akkord.core.supervisor.Passivation;
+import io.akkord.core.supervisor.Summaries;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.StatusReport;
-import io.akkord.core.supervisor.status.Summaries;
-import io.akkord.core.supervisor.waits.Passivation;
 import java.util.List;
 import java.util.Optional;
 

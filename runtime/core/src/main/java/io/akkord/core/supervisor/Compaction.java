@@ -3,7 +3,6 @@ package io.akkord.core.supervisor;
 import io.akkord.core.collection.ByteList;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.space.CompactionRule;
-import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;

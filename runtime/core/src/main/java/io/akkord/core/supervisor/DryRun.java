@@ -6,8 +6,6 @@ import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
-import io.akkord.core.supervisor.decision.Instruction;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;

@@ -2,8 +2,6 @@ package io.akkord.core.supervisor;
 
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.core.packed.Sha256;
-import io.akkord.core.supervisor.decision.JournalTimeline;
-import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.Timeline;
 import io.akkord.core.supervisor.state.GraphView;

@@ -3,17 +3,8 @@ package io.akkord.core.supervisor;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.attribute.AttributeKeys;
-import io.akkord.core.supervisor.calls.Divergences;
-import io.akkord.core.supervisor.dispatch.Dispatcher;
 import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.core.supervisor.futures.BlockingEffects;
 import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.supervisor.status.StallReason;
-import io.akkord.core.supervisor.workers.BrokenLinks;
-import io.akkord.core.supervisor.workers.ChangedCode;
-import io.akkord.core.supervisor.workers.MissingWorkers;
-import io.akkord.core.supervisor.workers.UnreadableResults;
-import io.akkord.core.supervisor.workers.WorkerDrain;
 import java.util.Optional;
 
 /** Finds what blocks a graph. If there are several causes, it finds the one that has to be removed first. */

@@ -1,20 +1,6 @@
 package io.akkord.core.supervisor;
 
 import io.akkord.core.message.ToSupervisor;
-import io.akkord.core.supervisor.balance.Balancer;
-import io.akkord.core.supervisor.calls.BodyCalls;
-import io.akkord.core.supervisor.decision.ExecutingTasks;
-import io.akkord.core.supervisor.decision.Instruction;
-import io.akkord.core.supervisor.decision.Recorder;
-import io.akkord.core.supervisor.decision.WorkerSession;
-import io.akkord.core.supervisor.decision.WorkerSessions;
-import io.akkord.core.supervisor.dispatch.Stealing;
-import io.akkord.core.supervisor.waits.RetryPauses;
-import io.akkord.core.supervisor.workers.Adoption;
-import io.akkord.core.supervisor.workers.BrokenLinks;
-import io.akkord.core.supervisor.workers.ChangedCode;
-import io.akkord.core.supervisor.workers.TaskReports;
-import io.akkord.core.supervisor.workers.WorkerDrain;
 import java.util.ArrayList;
 import java.util.List;
 

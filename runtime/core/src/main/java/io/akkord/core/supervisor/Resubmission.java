@@ -4,7 +4,6 @@ import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.SegmentComparison;
 import io.akkord.core.graph.ValueComparison;
-import io.akkord.core.name.SubmissionHash;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.ArrayList;
 import java.util.List;

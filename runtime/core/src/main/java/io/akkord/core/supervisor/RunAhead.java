@@ -8,8 +8,6 @@ import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.replay.Markers;
-import io.akkord.core.supervisor.decision.Decision;
-import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;

@@ -6,7 +6,6 @@ import io.akkord.api.GraphStatus;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.ValueComparison;
-import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.Arrays;

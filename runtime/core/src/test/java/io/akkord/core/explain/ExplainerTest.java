@@ -14,7 +14,7 @@ import io.akkord.core.explain.Explanation.State;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.SchedulerBench;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.ArrayList;
 import java.util.List;

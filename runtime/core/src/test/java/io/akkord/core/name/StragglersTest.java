@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.supervisor.SchedulerBench;
+import io.akkord.core.supervisor.Stragglers;
 import org.junit.jupiter.api.Test;
 
 /** Each deleted graph that may have stragglers leaves a marker in the store for a week. */

@@ -9,7 +9,6 @@ import io.akkord.core.explain.Explainer;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.graph.TaskNames;
 import io.akkord.core.message.ToSupervisor;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.event.GraphEvent;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,6 @@ import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.message.ToWorker;
-import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.state.GraphState;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -16,7 +16,6 @@ import io.akkord.core.graph.compiler.FakeEncoder;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
-import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.TaskTable;

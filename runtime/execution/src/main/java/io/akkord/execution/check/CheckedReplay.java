@@ -13,7 +13,7 @@ import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.replay.CallText;
 import io.akkord.core.supervisor.DryRun;
-import io.akkord.core.supervisor.decision.TaskHistory;
+import io.akkord.core.supervisor.TaskHistory;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.execution.call.BodySession;
 import io.akkord.execution.call.Call;

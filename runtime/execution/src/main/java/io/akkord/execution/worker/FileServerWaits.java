@@ -1,7 +1,7 @@
 package io.akkord.execution.worker;
 
 import io.akkord.api.internal.QueryLabel;
-import io.akkord.core.supervisor.status.StallReason;
+import io.akkord.core.supervisor.StallReason;
 import io.akkord.execution.checkpoint.StoreAwayException;
 import io.akkord.execution.client.GraphNames;
 import io.akkord.storage.internal.store.Location;

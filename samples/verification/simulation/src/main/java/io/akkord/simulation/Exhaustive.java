@@ -1,7 +1,7 @@
 package io.akkord.simulation;
 
 import io.akkord.api.GraphOptions;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import io.akkord.simulation.check.Violation;
 import io.akkord.simulation.cluster.World;
 import io.akkord.simulation.engine.SimRandom;

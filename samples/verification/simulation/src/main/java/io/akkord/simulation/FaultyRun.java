@@ -3,9 +3,9 @@ package io.akkord.simulation;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.supervisor.StateInspector;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
-import io.akkord.core.supervisor.status.StateInspector;
 import io.akkord.core.worker.CoreInspector;
 import io.akkord.simulation.check.Checks;
 import io.akkord.simulation.check.Invariant;

@@ -8,7 +8,7 @@ import io.akkord.api.Parts;
 import io.akkord.api.ShardingStrategy;
 import io.akkord.api.Task;
 import io.akkord.core.graph.PartColumn;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import io.akkord.simulation.scenario.ClusterSpec;
 import java.util.List;
 import java.util.Objects;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.ShardingStrategy;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import io.akkord.simulation.engine.RunReport;
 import io.akkord.simulation.scenario.ClusterSpec;
 import io.akkord.simulation.workload.TaskBench;

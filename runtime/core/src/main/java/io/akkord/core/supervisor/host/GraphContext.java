@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** What all parts of one supervisor share during one run of its graph. */
-public final class GraphContext {
+final class GraphContext {
     private final GraphId id;
     private final GraphState truth;
     private final GraphView state;
@@ -19,7 +19,7 @@ public final class GraphContext {
     private final SupervisorHost host;
     private boolean isDecisionRequested;
 
-    public GraphContext(GraphId id, GraphState state, SupervisorHost host) {
+    GraphContext(GraphId id, GraphState state, SupervisorHost host) {
         this.id = id;
         this.truth = state;
         this.state = state.view();
@@ -32,74 +32,74 @@ public final class GraphContext {
         }
     }
 
-    public GraphId id() {
+    GraphId id() {
         return id;
     }
 
-    public GraphView state() {
+    GraphView state() {
         return state;
     }
 
     /** Whether no further run has begun, which has a context of its own. */
-    public boolean isCurrent() {
+    boolean isCurrent() {
         return truth.view().equals(state);
     }
 
     /** Returns the digests of the stored results by their numbers. */
-    public Map<Integer, Integer> checkpointed() {
+    Map<Integer, Integer> checkpointed() {
         return truth.checkpointed();
     }
 
-    public GraphScheduler scheduler() {
+    GraphScheduler scheduler() {
         return scheduler;
     }
 
-    public SupervisorHost host() {
+    SupervisorHost host() {
         return host;
     }
 
-    public GraphStatus status() {
+    GraphStatus status() {
         return scheduler.status(id);
     }
 
-    public long nanos() {
+    long nanos() {
         return host.timers().nanos();
     }
 
-    public long wallMillis() {
+    long wallMillis() {
         return host.timers().wallMillis();
     }
 
     /** Has one decision made after all the messages that are in the mailbox now. */
-    public void requestDecision() {
+    void requestDecision() {
         if (!isDecisionRequested) {
             isDecisionRequested = true;
             host.self().tell(new SupervisorMessage.Decide());
         }
     }
 
-    public void decisionIsDue() {
+    void decisionIsDue() {
         isDecisionRequested = false;
     }
 
     /** Returns a callback for any thread, whose value is handled on the supervisor's thread and followed by a decision. */
-    public <T> Consumer<T> onExternalReply(Consumer<T> handler) {
+    <T> Consumer<T> onExternalReply(Consumer<T> handler) {
         return value -> host.self().tell(new SupervisorMessage.ExternalReply(() -> handler.accept(value)));
     }
 
     /** Reads the inline results of tasks, and handles the answer on the supervisor's thread. */
-    public void readResults(int[] tasks, Consumer<StoreAnswer<Map<Integer, byte[]>>> handler) {
+    void readResults(int[] tasks, Consumer<StoreAnswer<Map<Integer, byte[]>>> handler) {
         readResults(
                 tasks,
                 Arrays.stream(tasks).mapToLong(scheduler.results()::inlineEvent).toArray(),
                 handler);
     }
 
-    public void readResults(int[] tasks, long[] events, Consumer<StoreAnswer<Map<Integer, byte[]>>> handler) {
+    void readResults(int[] tasks, long[] events, Consumer<StoreAnswer<Map<Integer, byte[]>>> handler) {
         host.history().readResults(tasks, events, answer -> host.timers().execute(() -> handler.accept(answer)));
     }
 
-    public void warn(String message) {
+    void warn(String message) {
         host.log(System.Logger.Level.WARNING, message);
     }
 }

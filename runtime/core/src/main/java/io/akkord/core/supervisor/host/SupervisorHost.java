@@ -10,7 +10,7 @@ import io.akkord.core.protocol.Recipient;
 import io.akkord.core.protocol.ReplyInbox;
 import io.akkord.core.space.FreeSpace;
 import io.akkord.core.supervisor.GraphScheduler;
-import io.akkord.core.supervisor.decision.JournalTimeline;
+import io.akkord.core.supervisor.JournalTimeline;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.time.Timers;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.akkord.core.supervisor.host;
 import io.akkord.core.access.Users;
 import io.akkord.core.allocation.Pools;
 import io.akkord.core.space.CompactionRule;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import java.time.Duration;
 
 /**

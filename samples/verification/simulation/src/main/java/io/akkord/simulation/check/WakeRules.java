@@ -2,8 +2,8 @@ package io.akkord.simulation.check;
 
 import static io.akkord.simulation.check.Checks.require;
 
+import io.akkord.core.supervisor.Passivation;
 import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.core.supervisor.waits.Passivation;
 
 /** Checks that a passivated graph is woken in time. */
 public final class WakeRules {

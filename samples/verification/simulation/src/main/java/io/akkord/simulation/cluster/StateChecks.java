@@ -3,8 +3,8 @@ package io.akkord.simulation.cluster;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.StateInspector;
 import io.akkord.core.supervisor.state.GraphState;
-import io.akkord.core.supervisor.status.StateInspector;
 import io.akkord.core.worker.CoreInspector;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.JournalRules;

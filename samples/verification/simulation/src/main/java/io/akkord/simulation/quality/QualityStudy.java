@@ -1,6 +1,6 @@
 package io.akkord.simulation.quality;
 
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import io.akkord.simulation.SimulatedRun;
 import io.akkord.simulation.SimulatedWork;
 import io.akkord.simulation.engine.RunReport;

@@ -1,7 +1,7 @@
 package io.akkord.simulation.recorded;
 
 import io.akkord.api.GraphOptions;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import io.akkord.simulation.SimulatedRun;
 import io.akkord.simulation.engine.RunReport;
 import io.akkord.simulation.scenario.ClusterSpec;

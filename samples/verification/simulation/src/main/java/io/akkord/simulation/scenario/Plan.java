@@ -4,7 +4,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.core.access.Users;
 import io.akkord.core.allocation.Pools;
 import io.akkord.core.space.CompactionRule;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import io.akkord.core.supervisor.host.IdleSupervisorRetention;
 import io.akkord.core.supervisor.host.SupervisorSettings;
 import java.time.Duration;

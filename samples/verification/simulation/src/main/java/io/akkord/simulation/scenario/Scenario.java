@@ -4,7 +4,7 @@ import io.akkord.api.Durability;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Ordering;
 import io.akkord.api.ShardingStrategy;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.scenario.Plan.Weather;
 import java.util.Arrays;

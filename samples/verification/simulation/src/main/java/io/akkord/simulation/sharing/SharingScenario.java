@@ -6,7 +6,7 @@ import io.akkord.core.access.Right;
 import io.akkord.core.access.User;
 import io.akkord.core.access.Users;
 import io.akkord.core.allocation.Pool;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import io.akkord.simulation.cluster.World;
 import io.akkord.simulation.scenario.ClusterSpec;
 import io.akkord.simulation.scenario.FaultRates;

@@ -3,7 +3,7 @@ package io.akkord.simulation.mutant;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.host.HeldEvents;
-import io.akkord.core.supervisor.lifecycle.Supervisor;
+import io.akkord.core.supervisor.host.Supervisor;
 import io.akkord.simulation.Mutant;
 import io.akkord.simulation.cluster.Seams;
 import java.util.List;

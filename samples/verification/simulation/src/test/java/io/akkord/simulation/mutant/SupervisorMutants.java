@@ -2,10 +2,10 @@ package io.akkord.simulation.mutant;
 
 import io.akkord.core.protocol.CatalogueCommand;
 import io.akkord.core.protocol.GraphCommand;
+import io.akkord.core.supervisor.Decision;
 import io.akkord.core.supervisor.GraphScheduler;
-import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.core.supervisor.lifecycle.Supervisor;
+import io.akkord.core.supervisor.host.Supervisor;
 import io.akkord.simulation.Mutant;
 import io.akkord.simulation.cluster.Seams;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.akkord.core.explain.Explainer;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.explain.GraphProfile;
 import io.akkord.core.explain.Profiler;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

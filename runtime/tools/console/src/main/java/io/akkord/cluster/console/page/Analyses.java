@@ -17,7 +17,7 @@ import io.akkord.core.explain.Profiler;
 import io.akkord.core.history.Shape;
 import io.akkord.core.history.Speedups;
 import io.akkord.core.message.Failure;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.simulation.recorded.RecordedRun;
 import io.akkord.simulation.recorded.RunRecorder;

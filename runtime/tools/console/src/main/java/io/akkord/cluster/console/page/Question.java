@@ -3,8 +3,8 @@ package io.akkord.cluster.console.page;
 import io.akkord.api.StandingGraphs;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.console.run.Run;
+import io.akkord.core.supervisor.Summaries;
 import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.supervisor.status.Summaries;
 import java.util.Locale;
 import java.util.function.BiFunction;
 

@@ -10,7 +10,7 @@ import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.quota.Accounts;
 import io.akkord.core.scaling.Demand;
 import io.akkord.core.scaling.DesiredWorkers;
-import io.akkord.core.supervisor.dispatch.WorkSurvey;
+import io.akkord.core.supervisor.WorkSurvey;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;

@@ -8,7 +8,7 @@ import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Stopwatch;
 import io.akkord.cluster.cli.output.Terminal;
-import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.SchedulerSettings;
 import io.akkord.simulation.SimulatedRun;
 import io.akkord.simulation.SimulatedWork;
 import io.akkord.simulation.check.Violation;
