@@ -1341,7 +1341,6 @@
                       -Xep:ArrayRecordComponent:OFF
                       -Xep:BadImport:OFF
                       -Xep:EnumOrdinal:OFF
-                      -Xep:IfChainToSwitch:OFF
                       -Xep:ImmutableEnumChecker:OFF
                       -Xep:InlineFormatString:OFF -Xep:InvalidBlockTag:OFF
                       -Xep:MissingSummary:OFF

@@ -24,17 +24,21 @@ public final class AwaitedCodec {
 
     public static byte[] encode(Awaited awaited) {
         PackedWriter out = new PackedWriter();
-        if (awaited instanceof Awaited.Delay delay) {
-            out.oneByte(DELAY).unsigned(millis(delay.length()));
-        } else if (awaited instanceof Awaited.Time time) {
-            out.oneByte(TIME).signed(time.instant().plusNanos(ALMOST_A_MILLI).toEpochMilli());
-        } else if (awaited instanceof Awaited.Signal signal) {
-            out.oneByte(SIGNAL).text(signal.name()).text(signal.type());
-            signal.limit().ifPresent(limit -> out.unsigned(millis(limit)));
-        } else if (awaited instanceof Awaited.Result result) {
-            out.oneByte(RESULT).text(result.graph().value()).text(result.key()).text(result.type());
-        } else {
-            out.oneByte(awaited instanceof Awaited.RunTime ? RUN_TIME : RUNS);
+        switch (awaited) {
+            case Awaited.Delay delay -> out.oneByte(DELAY).unsigned(millis(delay.length()));
+            case Awaited.Time time ->
+                out.oneByte(TIME)
+                        .signed(time.instant().plusNanos(ALMOST_A_MILLI).toEpochMilli());
+            case Awaited.Signal signal -> {
+                out.oneByte(SIGNAL).text(signal.name()).text(signal.type());
+                signal.limit().ifPresent(limit -> out.unsigned(millis(limit)));
+            }
+            case Awaited.Result result ->
+                out.oneByte(RESULT)
+                        .text(result.graph().value())
+                        .text(result.key())
+                        .text(result.type());
+            default -> out.oneByte(awaited instanceof Awaited.RunTime ? RUN_TIME : RUNS);
         }
         return out.toBytes();
     }

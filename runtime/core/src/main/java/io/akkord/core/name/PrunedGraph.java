@@ -101,18 +101,20 @@ public final class PrunedGraph {
 
     private static ClientReply result(NameRecord name, String key) {
         Output output = name.outputs().map(all -> all.get(key)).orElseGet(Output.Pruned::new);
-        if (output instanceof Output.Value value) {
-            return new ClientReply.ResultInline(value.bytes());
-        } else if (output instanceof Output.Failed failed) {
-            TaskResult.Failed task = failed.failure();
-            return new ClientReply.ResultFailed(task.key(), task.node(), task.attempt(), task.inputs(), task.failure());
-        } else if (output instanceof Output.Cancelled cancelled) {
-            return new ClientReply.ResultCancelled(cancelled.message());
-        } else if (output instanceof Output.NotComputed) {
-            return new ClientReply.ResultMissing("the graph ended before " + key + " was computed"
-                    + name.status().message().map(why -> ": " + why).orElse(""));
-        }
-        return new ClientReply.ResultMissing(
-                name.explainPruned("the result \"" + key + "\", as only small outputs are kept"));
+        return switch (output) {
+            case Output.Value value -> new ClientReply.ResultInline(value.bytes());
+            case Output.Failed failed -> {
+                TaskResult.Failed task = failed.failure();
+                yield new ClientReply.ResultFailed(
+                        task.key(), task.node(), task.attempt(), task.inputs(), task.failure());
+            }
+            case Output.Cancelled cancelled -> new ClientReply.ResultCancelled(cancelled.message());
+            case Output.NotComputed _ ->
+                new ClientReply.ResultMissing("the graph ended before " + key + " was computed"
+                        + name.status().message().map(why -> ": " + why).orElse(""));
+            case Output.Pruned _ ->
+                new ClientReply.ResultMissing(
+                        name.explainPruned("the result \"" + key + "\", as only small outputs are kept"));
+        };
     }
 }

@@ -40,19 +40,17 @@ final class FlowText {
 
     private void write(Object value) {
         text.append(' ');
-        if (value instanceof Merge merge) {
-            if (numbers.putIfAbsent(merge, merges.size()) == null) {
-                merges.add(merge);
+        switch (value) {
+            case Merge merge -> {
+                if (numbers.putIfAbsent(merge, merges.size()) == null) {
+                    merges.add(merge);
+                }
+                text.append('m').append(numbers.get(merge));
             }
-            text.append('m').append(numbers.get(merge));
-        } else if (value instanceof ValueFlow.Result result) {
-            text.append('r').append(result.node());
-        } else if (value instanceof ValueFlow.Argument argument) {
-            text.append('a').append(argument.local());
-        } else if (value instanceof String string) {
-            text.append(string.length()).append(':').append(string);
-        } else {
-            text.append(value);
+            case ValueFlow.Result result -> text.append('r').append(result.node());
+            case ValueFlow.Argument argument -> text.append('a').append(argument.local());
+            case String string -> text.append(string.length()).append(':').append(string);
+            case null, default -> text.append(value);
         }
     }
 }

@@ -59,25 +59,23 @@ final class NormalForm {
     }
 
     private String text(Step step, OwnMembers own) {
-        if (step instanceof Step.Access access) {
-            Member member = access.member();
-            String text = file.text(member, own);
-            String signature = member.name() + member.descriptor();
-            return access.how() + " "
-                    + (access.how().equals("virtual") && OF_EVERY_OBJECT.contains(signature) ? signature : text);
-        } else if (step instanceof Step.Dynamic dynamic) {
-            return text(dynamic.site(), own);
-        } else if (step instanceof Step.Resolve resolve) {
-            return "ldc " + file.text(resolve.constant(), own);
-        } else if (step instanceof Step.Branch branch) {
-            return "if " + branch.test();
-        } else if (step instanceof Step.Switch choice) {
-            return "switch " + choice.cases().keySet();
-        } else if (step instanceof Step.Exit exit) {
-            return exit.isThrow() ? "throw" : "return";
-        }
+        return switch (step) {
+            case Step.Access access -> {
+                Member member = access.member();
+                String text = file.text(member, own);
+                String signature = member.name() + member.descriptor();
+                yield access.how() + " "
+                        + (access.how().equals("virtual") && OF_EVERY_OBJECT.contains(signature) ? signature : text);
+            }
+            case Step.Dynamic dynamic -> text(dynamic.site(), own);
+            case Step.Resolve resolve -> "ldc " + file.text(resolve.constant(), own);
+            case Step.Branch branch -> "if " + branch.test();
+            case Step.Switch choice -> "switch " + choice.cases().keySet();
+            case Step.Exit exit -> exit.isThrow() ? "throw" : "return";
+            default -> step instanceof Step.Compute compute ? compute.text() : "96";
+        };
         // An increment is the same as the instruction iadd.
-        return step instanceof Step.Compute compute ? compute.text() : "96";
+
     }
 
     private String text(CallSite site, OwnMembers own) {

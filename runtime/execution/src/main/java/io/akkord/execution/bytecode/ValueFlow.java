@@ -96,18 +96,20 @@ final class ValueFlow {
     }
 
     private boolean move(Step step, List<Object> frame) {
-        if (step instanceof Constant constant) {
-            push(frame, constant.value(), constant.pushes());
-        } else if (step instanceof Step.Load load) {
-            frame.addAll(List.copyOf(frame.subList(load.local(), load.local() + load.pushes())));
-        } else if (step instanceof Step.Store store) {
-            List<Object> words = pop(frame, store.pops());
-            IntStream.range(0, words.size()).forEach(word -> frame.set(store.local() + word, words.get(word)));
-        } else if (step instanceof Step.Shuffle shuffle) {
-            List<Object> words = pop(frame, shuffle.pops());
-            shuffle.order().forEach(word -> frame.add(words.get(word)));
-        } else {
-            return false;
+        switch (step) {
+            case Constant constant -> push(frame, constant.value(), constant.pushes());
+            case Step.Load load -> frame.addAll(List.copyOf(frame.subList(load.local(), load.local() + load.pushes())));
+            case Step.Store store -> {
+                List<Object> words = pop(frame, store.pops());
+                IntStream.range(0, words.size()).forEach(word -> frame.set(store.local() + word, words.get(word)));
+            }
+            case Step.Shuffle shuffle -> {
+                List<Object> words = pop(frame, shuffle.pops());
+                shuffle.order().forEach(word -> frame.add(words.get(word)));
+            }
+            default -> {
+                return false;
+            }
         }
         return true;
     }

@@ -120,15 +120,14 @@ final class Forms {
 
     /** Writes tag and value; throws {@link Unencodable}. */
     static void write(ValueWriter out, @Nullable Object value) {
-        if (value == null) {
-            out.oneByte(Tags.NULL);
-        } else if (value instanceof Long) {
-            LONGS.write(out, value);
-        } else if (value instanceof Integer) {
-            INTEGERS.write(out, value);
-        } else {
-            out.requireNoInstance(value);
-            FORMS.get(value.getClass()).chosenBy(out).write(out, value);
+        switch (value) {
+            case Long number -> LONGS.write(out, number);
+            case Integer number -> INTEGERS.write(out, number);
+            case null -> out.oneByte(Tags.NULL);
+            default -> {
+                out.requireNoInstance(value);
+                FORMS.get(value.getClass()).chosenBy(out).write(out, value);
+            }
         }
     }
 

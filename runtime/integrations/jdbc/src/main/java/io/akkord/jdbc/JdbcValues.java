@@ -68,23 +68,25 @@ final class JdbcValues {
 
     @SuppressWarnings("JavaUtilDate") // JDBC's date classes extend it.
     static @Nullable Object parameter(@Nullable Object value, ZoneId local) throws SQLException {
-        if (value instanceof java.util.Date date) {
-            LocalDateTime time = toLocal(date instanceof Timestamp fine ? fine : new Timestamp(date.getTime()), local);
-            return value instanceof Date ? time.toLocalDate() : value instanceof Time ? time.toLocalTime() : time;
-        } else if (value instanceof Array array) {
-            List<@Nullable Object> elements = new ArrayList<>();
-            for (Object element : (Object[]) array.getArray()) {
-                elements.add(parameter(element, local));
+        return switch (value) {
+            case java.util.Date date -> {
+                LocalDateTime time =
+                        toLocal(date instanceof Timestamp fine ? fine : new Timestamp(date.getTime()), local);
+                yield value instanceof Date ? time.toLocalDate() : value instanceof Time ? time.toLocalTime() : time;
             }
-            return elements;
-        } else if (value instanceof Blob blob) {
-            return blob.length() == 0 ? new byte[0] : blob.getBytes(1, Math.toIntExact(blob.length()));
-        } else if (value instanceof Clob clob) {
-            return clob.length() == 0 ? "" : clob.getSubString(1, Math.toIntExact(clob.length()));
-        } else if (value instanceof Reader || value instanceof InputStream) {
-            throw JdbcObject.unsupported("streams as parameters, only setString and setBytes");
-        }
-        return value instanceof byte[] bytes ? bytes.clone() : value;
+            case Array array -> {
+                List<@Nullable Object> elements = new ArrayList<>();
+                for (Object element : (Object[]) array.getArray()) {
+                    elements.add(parameter(element, local));
+                }
+                yield elements;
+            }
+            case Blob blob -> blob.length() == 0 ? new byte[0] : blob.getBytes(1, Math.toIntExact(blob.length()));
+            case Clob clob -> clob.length() == 0 ? "" : clob.getSubString(1, Math.toIntExact(clob.length()));
+            case Reader _, InputStream _ ->
+                throw JdbcObject.unsupported("streams as parameters, only setString and setBytes");
+            case null, default -> value instanceof byte[] bytes ? bytes.clone() : value;
+        };
     }
 
     /** In the JVM's zone the fields are kept, although the old and the new calendar disagree about early dates. */

@@ -17,26 +17,30 @@ record NestedText(Function<Object, String> scalar) {
     private static final Pattern NEEDS_QUOTES = Pattern.compile("(?is)|null|\\s.*|.*\\s|.*[\"'\\\\(),:=\\[\\]{}].*");
 
     String of(Object value, SqlType type) {
-        if (value instanceof List<?> list) {
-            boolean isTuple = type.kind() == SqlType.Kind.TUPLE;
-            String elements = Sql.list(list.size(), i -> inner(list.get(i), type.child(isTuple ? i : 0)));
-            return isTuple ? "(" + elements + ")" : "[" + elements + "]";
-        } else if (value instanceof Map<?, ?> map && type.kind() == SqlType.Kind.MAP) {
-            return "{"
-                    + Sql.list(
-                            map.entrySet(),
-                            entry ->
-                                    inner(entry.getKey(), type.child(0)) + "=" + inner(entry.getValue(), type.child(1)))
-                    + "}";
-        } else if (value instanceof Map<?, ?> struct) {
-            List<String> names = type.names();
-            return "{"
-                    + Sql.list(
-                            names.size(),
-                            i -> quoted(names.get(i)) + ": " + inner(struct.get(names.get(i)), type.child(i)))
-                    + "}";
-        }
-        return scalar.apply(value);
+        return switch (value) {
+            case List<?> list -> {
+                boolean isTuple = type.kind() == SqlType.Kind.TUPLE;
+                String elements = Sql.list(list.size(), i -> inner(list.get(i), type.child(isTuple ? i : 0)));
+                yield isTuple ? "(" + elements + ")" : "[" + elements + "]";
+            }
+            case Map<?, ?> map
+            when type.kind() == SqlType.Kind.MAP ->
+                "{"
+                        + Sql.list(
+                                map.entrySet(),
+                                entry -> inner(entry.getKey(), type.child(0)) + "="
+                                        + inner(entry.getValue(), type.child(1)))
+                        + "}";
+            case Map<?, ?> struct -> {
+                List<String> names = type.names();
+                yield "{"
+                        + Sql.list(
+                                names.size(),
+                                i -> quoted(names.get(i)) + ": " + inner(struct.get(names.get(i)), type.child(i)))
+                        + "}";
+            }
+            default -> scalar.apply(value);
+        };
     }
 
     private String inner(@Nullable Object value, SqlType type) {

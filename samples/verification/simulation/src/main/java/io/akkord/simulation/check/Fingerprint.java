@@ -23,26 +23,20 @@ public final class Fingerprint {
     private Fingerprint() {}
 
     public static long of(Object value) {
-        if (value instanceof int[] ints) {
-            return Arrays.hashCode(ints);
-        } else if (value instanceof long[] longs) {
-            return Arrays.hashCode(longs);
-        } else if (value instanceof byte[] bytes) {
-            return Arrays.hashCode(bytes);
-        } else if (value instanceof Record) {
-            return ofRecord(value);
-        } else if (value instanceof Enum<?> constant) {
-            return constant.name().hashCode();
-        } else if (value instanceof Optional<?> optional) {
-            return optional.map(Fingerprint::of).orElse(0L);
-        } else if (value instanceof Map<?, ?> map) {
-            return map.entrySet().stream()
-                    .mapToLong(entry -> mix(of(entry.getKey()), of(entry.getValue())))
-                    .sum();
-        } else if (value instanceof Iterable<?> many) {
-            return ofMany(many);
-        }
-        return value.hashCode();
+        return switch (value) {
+            case int[] ints -> Arrays.hashCode(ints);
+            case long[] longs -> Arrays.hashCode(longs);
+            case byte[] bytes -> Arrays.hashCode(bytes);
+            case Record _ -> ofRecord(value);
+            case Enum<?> constant -> constant.name().hashCode();
+            case Optional<?> optional -> optional.map(Fingerprint::of).orElse(0L);
+            case Map<?, ?> map ->
+                map.entrySet().stream()
+                        .mapToLong(entry -> mix(of(entry.getKey()), of(entry.getValue())))
+                        .sum();
+            case Iterable<?> many -> ofMany(many);
+            default -> value.hashCode();
+        };
     }
 
     /** Sets have no order of their own that would be the same in every process. */

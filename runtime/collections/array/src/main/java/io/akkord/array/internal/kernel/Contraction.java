@@ -92,18 +92,20 @@ public final class Contraction {
 
         void sum(int number, List<Block> as, List<Block> bs, Block to) {
             int at = number * rows * columns;
-            if (to.data() instanceof double[] values) {
-                sum(number, as, bs, Block::doubles, Dense.load().product(rows, columns))
-                        .get(values, at);
-            } else if (to.data() instanceof float[] values) {
-                sum(number, as, bs, Block::floats, Dense.load().floatProduct(rows, columns))
-                        .get(values, at);
-            } else if (to.data() instanceof ComplexArray values) {
-                sum(number, as, bs, Block::complexes, Dense.load().complexProduct(rows, columns))
-                        .get(values, at);
-            } else {
-                for (int i = 0; i < as.size(); i++) {
-                    whole(number, as.get(i), bs.get(i), to.longs(), at);
+            switch (to.data()) {
+                case double[] values ->
+                    sum(number, as, bs, Block::doubles, Dense.load().product(rows, columns))
+                            .get(values, at);
+                case float[] values ->
+                    sum(number, as, bs, Block::floats, Dense.load().floatProduct(rows, columns))
+                            .get(values, at);
+                case ComplexArray values ->
+                    sum(number, as, bs, Block::complexes, Dense.load().complexProduct(rows, columns))
+                            .get(values, at);
+                default -> {
+                    for (int i = 0; i < as.size(); i++) {
+                        whole(number, as.get(i), bs.get(i), to.longs(), at);
+                    }
                 }
             }
         }
@@ -184,17 +186,19 @@ public final class Contraction {
     public static Block add(DType type, List<Block> blocks) {
         Block sum = Block.zeros(type, blocks.get(0).shape());
         for (Block block : blocks) {
-            if (sum.data() instanceof double[] values) {
-                DoubleFold.into(Reduction.SUM, values, 0, block.doubles(), 0, values.length);
-            } else if (sum.data() instanceof float[] values) {
-                for (int i = 0; i < values.length; i++) {
-                    values[i] += block.floats()[i];
+            switch (sum.data()) {
+                case double[] values -> DoubleFold.into(Reduction.SUM, values, 0, block.doubles(), 0, values.length);
+                case float[] values -> {
+                    for (int i = 0; i < values.length; i++) {
+                        values[i] += block.floats()[i];
+                    }
                 }
-            } else if (sum.data() instanceof ComplexArray values) {
-                ComplexFold.into(Reduction.SUM, values, 0, block.complexes(), 0, values.length());
-            } else {
-                for (int i = 0; i < sum.size(); i++) {
-                    sum.longs()[i] += block.longs()[i];
+                case ComplexArray values ->
+                    ComplexFold.into(Reduction.SUM, values, 0, block.complexes(), 0, values.length());
+                default -> {
+                    for (int i = 0; i < sum.size(); i++) {
+                        sum.longs()[i] += block.longs()[i];
+                    }
                 }
             }
         }

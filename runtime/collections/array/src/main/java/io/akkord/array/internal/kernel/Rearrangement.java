@@ -171,30 +171,23 @@ public final class Rearrangement {
     /** A number in the type of the block. */
     static void set(Block block, int flat, double value) {
         Object data = block.data();
-        if (data instanceof double[] values) {
-            values[flat] = value;
-        } else if (data instanceof float[] values) {
-            values[flat] = (float) value;
-        } else if (data instanceof ComplexArray values) {
-            values.parts()[2 * flat] = value;
-        } else if (data instanceof boolean[] values) {
-            values[flat] = value != 0;
-        } else {
-            setWhole(block, flat, (long) value);
+        switch (data) {
+            case double[] values -> values[flat] = value;
+            case float[] values -> values[flat] = (float) value;
+            case ComplexArray values -> values.parts()[2 * flat] = value;
+            case boolean[] values -> values[flat] = value != 0;
+            default -> setWhole(block, flat, (long) value);
         }
     }
 
     /** A whole number in the type of the block. */
     static void setWhole(Block block, int flat, long value) {
         Object data = block.data();
-        if (data instanceof long[] values) {
-            values[flat] = value;
-        } else if (data instanceof int[] values) {
-            values[flat] = (int) value;
-        } else if (data instanceof boolean[] values) {
-            values[flat] = value != 0;
-        } else {
-            set(block, flat, (double) value);
+        switch (data) {
+            case long[] values -> values[flat] = value;
+            case int[] values -> values[flat] = (int) value;
+            case boolean[] values -> values[flat] = value != 0;
+            default -> set(block, flat, (double) value);
         }
     }
 }

@@ -40,22 +40,20 @@ public final class Sorting {
     }
 
     private static void sortRun(Object data, int from, int to) {
-        if (data instanceof double[] values) {
-            Arrays.sort(values, from, to);
-        } else if (data instanceof float[] values) {
-            Arrays.sort(values, from, to);
-        } else if (data instanceof long[] values) {
-            Arrays.sort(values, from, to);
-        } else if (data instanceof int[] values) {
-            Arrays.sort(values, from, to);
-        } else {
-            boolean[] values = (boolean[]) data;
-            int ones = 0;
-            for (int i = from; i < to; i++) {
-                ones += values[i] ? 1 : 0;
+        switch (data) {
+            case double[] values -> Arrays.sort(values, from, to);
+            case float[] values -> Arrays.sort(values, from, to);
+            case long[] values -> Arrays.sort(values, from, to);
+            case int[] values -> Arrays.sort(values, from, to);
+            default -> {
+                boolean[] values = (boolean[]) data;
+                int ones = 0;
+                for (int i = from; i < to; i++) {
+                    ones += values[i] ? 1 : 0;
+                }
+                Arrays.fill(values, from, to - ones, false);
+                Arrays.fill(values, to - ones, to, true);
             }
-            Arrays.fill(values, from, to - ones, false);
-            Arrays.fill(values, to - ones, to, true);
         }
     }
 

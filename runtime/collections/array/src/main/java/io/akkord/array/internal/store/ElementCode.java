@@ -105,15 +105,14 @@ record ElementCode(char kind, int width, boolean littleEndian) {
     }
 
     private void narrow(ByteBuffer from, int i, Object to, int at) {
-        if (to instanceof boolean[] values) {
-            values[at] = from.get(i) != 0;
-        } else if (to instanceof float[] values) {
-            values[at] = half(from.getShort(2 * i));
-        } else if (to instanceof long[] values) {
-            values[at] = Integer.toUnsignedLong(from.getInt(4 * i));
-        } else {
-            int value = width == 1 ? from.get(i) : from.getShort(2 * i);
-            ((int[]) to)[at] = kind == 'u' ? value & (width == 1 ? 0xFF : 0xFFFF) : value;
+        switch (to) {
+            case boolean[] values -> values[at] = from.get(i) != 0;
+            case float[] values -> values[at] = half(from.getShort(2 * i));
+            case long[] values -> values[at] = Integer.toUnsignedLong(from.getInt(4 * i));
+            default -> {
+                int value = width == 1 ? from.get(i) : from.getShort(2 * i);
+                ((int[]) to)[at] = kind == 'u' ? value & (width == 1 ? 0xFF : 0xFFFF) : value;
+            }
         }
     }
 
@@ -132,20 +131,17 @@ record ElementCode(char kind, int width, boolean littleEndian) {
     /** The elements as bytes. */
     ByteBuffer write(Object from, int at, int n) {
         ByteBuffer bytes = ByteBuffer.allocate(Math.multiplyExact(n, width)).order(order());
-        if (from instanceof double[] values) {
-            bytes.asDoubleBuffer().put(values, at, n);
-        } else if (from instanceof float[] values) {
-            bytes.asFloatBuffer().put(values, at, n);
-        } else if (from instanceof ComplexArray values) {
-            bytes.asDoubleBuffer().put(values.parts(), 2 * at, 2 * n);
-        } else if (from instanceof long[] values) {
-            bytes.asLongBuffer().put(values, at, n);
-        } else if (from instanceof int[] values) {
-            bytes.asIntBuffer().put(values, at, n);
-        } else {
-            boolean[] values = (boolean[]) from;
-            for (int i = 0; i < n; i++) {
-                bytes.put(i, (byte) (values[at + i] ? 1 : 0));
+        switch (from) {
+            case double[] values -> bytes.asDoubleBuffer().put(values, at, n);
+            case float[] values -> bytes.asFloatBuffer().put(values, at, n);
+            case ComplexArray values -> bytes.asDoubleBuffer().put(values.parts(), 2 * at, 2 * n);
+            case long[] values -> bytes.asLongBuffer().put(values, at, n);
+            case int[] values -> bytes.asIntBuffer().put(values, at, n);
+            default -> {
+                boolean[] values = (boolean[]) from;
+                for (int i = 0; i < n; i++) {
+                    bytes.put(i, (byte) (values[at + i] ? 1 : 0));
+                }
             }
         }
         return bytes;

@@ -82,19 +82,16 @@ record FillValue(Block one) {
     /** A block of this shape. */
     Block everywhere(int... shape) {
         Block block = Block.zeros(one.dtype(), shape);
-        if (block.data() instanceof double[] values) {
-            Arrays.fill(values, one.doubles()[0]);
-        } else if (block.data() instanceof float[] values) {
-            Arrays.fill(values, one.floats()[0]);
-        } else if (block.data() instanceof long[] values) {
-            Arrays.fill(values, one.longs()[0]);
-        } else if (block.data() instanceof int[] values) {
-            Arrays.fill(values, one.ints()[0]);
-        } else if (block.data() instanceof boolean[] values) {
-            Arrays.fill(values, one.booleans()[0]);
-        } else {
-            double[] parts = block.complexes().parts();
-            Arrays.setAll(parts, i -> one.complexes().parts()[i % 2]);
+        switch (block.data()) {
+            case double[] values -> Arrays.fill(values, one.doubles()[0]);
+            case float[] values -> Arrays.fill(values, one.floats()[0]);
+            case long[] values -> Arrays.fill(values, one.longs()[0]);
+            case int[] values -> Arrays.fill(values, one.ints()[0]);
+            case boolean[] values -> Arrays.fill(values, one.booleans()[0]);
+            default -> {
+                double[] parts = block.complexes().parts();
+                Arrays.setAll(parts, i -> one.complexes().parts()[i % 2]);
+            }
         }
         return block;
     }

@@ -8,24 +8,25 @@ final class Storing {
     private Storing() {}
 
     static void store(Tile from, Object to, int start, int n) {
-        if (to instanceof double[] values) {
-            System.arraycopy(from.doubles, 0, values, start, n);
-        } else if (to instanceof ComplexArray values) {
-            System.arraycopy(from.doubles, 0, values.parts(), 2 * start, 2 * n);
-        } else if (to instanceof long[] values) {
-            System.arraycopy(from.longs, 0, values, start, n);
-        } else if (to instanceof float[] values) {
-            for (int i = 0; i < n; i++) {
-                values[start + i] = (float) from.doubles[i];
+        switch (to) {
+            case double[] values -> System.arraycopy(from.doubles, 0, values, start, n);
+            case ComplexArray values -> System.arraycopy(from.doubles, 0, values.parts(), 2 * start, 2 * n);
+            case long[] values -> System.arraycopy(from.longs, 0, values, start, n);
+            case float[] values -> {
+                for (int i = 0; i < n; i++) {
+                    values[start + i] = (float) from.doubles[i];
+                }
             }
-        } else if (to instanceof int[] values) {
-            for (int i = 0; i < n; i++) {
-                values[start + i] = (int) from.longs[i];
+            case int[] values -> {
+                for (int i = 0; i < n; i++) {
+                    values[start + i] = (int) from.longs[i];
+                }
             }
-        } else {
-            boolean[] values = (boolean[]) to;
-            for (int i = 0; i < n; i++) {
-                values[start + i] = from.longs[i] != 0;
+            default -> {
+                boolean[] values = (boolean[]) to;
+                for (int i = 0; i < n; i++) {
+                    values[start + i] = from.longs[i] != 0;
+                }
             }
         }
     }

@@ -95,14 +95,15 @@ final class OpenCvPicture implements Picture {
 
     /** Makes the steps that OpenCV offers only for bytes, and passes on the others. */
     private void make16Bits(ImageStep step, Mat next) {
-        if (step instanceof ImageStep.Threshold || step instanceof ImageStep.Otsu || step instanceof ImageStep.Canny) {
-            withGrey(grey -> inJava(grey, next, raster -> JavaSteps.apply(raster, step)));
-        } else if (step instanceof ImageStep.AdaptiveThreshold adaptive) {
-            withGrey(grey -> OpenCv16Bits.adaptiveThreshold(grey, next, adaptive));
-        } else if (step instanceof ImageStep.Median median && median.radius() > MOST_WIDE_MEDIAN) {
-            inJava(image, next, raster -> MedianFilter.of(raster, median.radius()));
-        } else {
-            make(step, next);
+        switch (step) {
+            case ImageStep.Threshold _, ImageStep.Otsu _, ImageStep.Canny _ ->
+                withGrey(grey -> inJava(grey, next, raster -> JavaSteps.apply(raster, step)));
+            case ImageStep.AdaptiveThreshold adaptive ->
+                withGrey(grey -> OpenCv16Bits.adaptiveThreshold(grey, next, adaptive));
+            case ImageStep.Median median
+            when median.radius() > MOST_WIDE_MEDIAN ->
+                inJava(image, next, raster -> MedianFilter.of(raster, median.radius()));
+            default -> make(step, next);
         }
     }
 
@@ -112,40 +113,34 @@ final class OpenCvPicture implements Picture {
     }
 
     private void make(ImageStep step, Mat next) {
-        if (step instanceof ImageStep.Brightness brightness) {
-            image.convertTo(next, -1, brightness.factor(), 0);
-        } else if (step instanceof ImageStep.Contrast contrast) {
-            int middle = has16Bits() ? 128 * OpenCv16Bits.LEVEL : 128;
-            image.convertTo(next, -1, contrast.factor(), middle * (1 - contrast.factor()));
-        } else if (step instanceof ImageStep.RescaleIntensity) {
-            inJava(image, next, raster -> JavaSteps.apply(raster, step));
-        } else if (step instanceof ImageStep.Grey) {
-            withGrey(grey -> grey.copyTo(next));
-        } else if (step instanceof ImageStep.Convert convert) {
-            convert(convert.to(), next);
-        } else if (step instanceof ImageStep.Blur blur) {
-            smooth(blur.sigma(), next);
-        } else if (step instanceof ImageStep.Median median) {
-            opencv_imgproc.medianBlur(image, next, 2 * median.radius() + 1);
-        } else if (step instanceof ImageStep.Sharpen sharpen) {
-            sharpen(sharpen, next);
-        } else if (step instanceof ImageStep.Threshold threshold) {
-            withGrey(grey -> opencv_imgproc.threshold(grey, next, threshold.level(), 255, THRESH_BINARY));
-        } else if (step instanceof ImageStep.Otsu) {
-            withGrey(grey -> opencv_imgproc.threshold(grey, next, 0, 255, THRESH_BINARY | THRESH_OTSU));
-        } else if (step instanceof ImageStep.AdaptiveThreshold adaptive) {
-            withGrey(grey -> opencv_imgproc.adaptiveThreshold(
-                    grey,
-                    next,
-                    255,
-                    ADAPTIVE_THRESH_MEAN_C,
-                    THRESH_BINARY,
-                    2 * adaptive.radius() + 1,
-                    adaptive.offset()));
-        } else if (step instanceof ImageStep.Canny canny) {
-            withGrey(grey -> opencv_imgproc.Canny(grey, next, canny.low(), canny.high(), 3, false));
-        } else {
-            move(step, next);
+        switch (step) {
+            case ImageStep.Brightness brightness -> image.convertTo(next, -1, brightness.factor(), 0);
+            case ImageStep.Contrast contrast -> {
+                int middle = has16Bits() ? 128 * OpenCv16Bits.LEVEL : 128;
+                image.convertTo(next, -1, contrast.factor(), middle * (1 - contrast.factor()));
+            }
+            case ImageStep.RescaleIntensity _ -> inJava(image, next, raster -> JavaSteps.apply(raster, step));
+            case ImageStep.Grey _ -> withGrey(grey -> grey.copyTo(next));
+            case ImageStep.Convert convert -> convert(convert.to(), next);
+            case ImageStep.Blur blur -> smooth(blur.sigma(), next);
+            case ImageStep.Median median -> opencv_imgproc.medianBlur(image, next, 2 * median.radius() + 1);
+            case ImageStep.Sharpen sharpen -> sharpen(sharpen, next);
+            case ImageStep.Threshold threshold ->
+                withGrey(grey -> opencv_imgproc.threshold(grey, next, threshold.level(), 255, THRESH_BINARY));
+            case ImageStep.Otsu _ ->
+                withGrey(grey -> opencv_imgproc.threshold(grey, next, 0, 255, THRESH_BINARY | THRESH_OTSU));
+            case ImageStep.AdaptiveThreshold adaptive ->
+                withGrey(grey -> opencv_imgproc.adaptiveThreshold(
+                        grey,
+                        next,
+                        255,
+                        ADAPTIVE_THRESH_MEAN_C,
+                        THRESH_BINARY,
+                        2 * adaptive.radius() + 1,
+                        adaptive.offset()));
+            case ImageStep.Canny canny ->
+                withGrey(grey -> opencv_imgproc.Canny(grey, next, canny.low(), canny.high(), 3, false));
+            default -> move(step, next);
         }
     }
 

@@ -9,16 +9,13 @@ public final class StepRadius {
 
     /** The reach of a step that {@link #requireLocal} lets pass. */
     public static int of(ImageStep step) {
-        if (step instanceof ImageStep.Blur blur) {
-            return ofGaussian(blur.sigma());
-        } else if (step instanceof ImageStep.Sharpen sharpen) {
-            return ofGaussian(sharpen.sigma());
-        } else if (step instanceof ImageStep.Median median) {
-            return median.radius();
-        } else if (step instanceof ImageStep.AdaptiveThreshold threshold) {
-            return threshold.radius();
-        }
-        return 0;
+        return switch (step) {
+            case ImageStep.Blur blur -> ofGaussian(blur.sigma());
+            case ImageStep.Sharpen sharpen -> ofGaussian(sharpen.sigma());
+            case ImageStep.Median median -> median.radius();
+            case ImageStep.AdaptiveThreshold threshold -> threshold.radius();
+            default -> 0;
+        };
     }
 
     /** Three sigmas to either side, and one to be on the safe side of how kernels round. */

@@ -36,17 +36,17 @@ final class FunctionHash {
     }
 
     private static long hash(@Nullable Object part) throws ReflectiveOperationException {
-        if (part instanceof Portable<?> function) {
-            return Arrays.hashCode(function.name(
-                    own -> ByteBuffer.allocate(Long.BYTES).putLong(of(own)).array()));
-        } else if (part instanceof Optional<?> optional) {
-            return of(optional.orElse(null));
-        } else if (part instanceof List<?> parts) {
-            return parts.stream().mapToLong(FunctionHash::of).reduce(1, (hash, next) -> StableHash.mix(hash + next));
-        } else if (part instanceof Record record) {
-            return of(components(record));
-        }
-        return part instanceof Operation && part.getClass().isSynthetic() ? ofLambda(part) : Keys.hash(part);
+        return switch (part) {
+            case Portable<?> function ->
+                Arrays.hashCode(function.name(
+                        own -> ByteBuffer.allocate(Long.BYTES).putLong(of(own)).array()));
+            case Optional<?> optional -> of(optional.orElse(null));
+            case List<?> parts ->
+                parts.stream().mapToLong(FunctionHash::of).reduce(1, (hash, next) -> StableHash.mix(hash + next));
+            case Record record -> of(components(record));
+            case null, default ->
+                part instanceof Operation && part.getClass().isSynthetic() ? ofLambda(part) : Keys.hash(part);
+        };
     }
 
     private static List<@Nullable Object> components(Record record) throws ReflectiveOperationException {

@@ -26,27 +26,35 @@ final class Fields {
     /** Returns the fields of a row, a record or a map whose keys are strings. */
     static Optional<Map<String, @Nullable Object>> of(Object value) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        if (value instanceof NamedValues row) {
-            if (row.names().size() != row.values().size()) {
-                throw new TableException("a row has the names " + row.names() + ", but "
-                        + row.values().size() + " values; give it one value for each name");
+        switch (value) {
+            case NamedValues row -> {
+                if (row.names().size() != row.values().size()) {
+                    throw new TableException("a row has the names " + row.names() + ", but "
+                            + row.values().size() + " values; give it one value for each name");
+                }
+                IntStream.range(0, row.names().size())
+                        .forEach(
+                                i -> fields.put(row.names().get(i), row.values().get(i)));
+                if (fields.size() < row.names().size()) {
+                    throw new TableException("a row has the names " + row.names() + "; make them distinct");
+                }
             }
-            IntStream.range(0, row.names().size())
-                    .forEach(i -> fields.put(row.names().get(i), row.values().get(i)));
-            if (fields.size() < row.names().size()) {
-                throw new TableException("a row has the names " + row.names() + "; make them distinct");
+            case Record _
+            when !(value instanceof Interval) -> {
+                for (RecordComponent component : JavaTypes.components(value.getClass())) {
+                    fields.put(component.getName(), JavaTypes.valueOf(component, value));
+                }
             }
-        } else if (value instanceof Record && !(value instanceof Interval)) {
-            for (RecordComponent component : JavaTypes.components(value.getClass())) {
-                fields.put(component.getName(), JavaTypes.valueOf(component, value));
+            case Map<?, ?> map
+            when map.keySet().stream().allMatch(String.class::isInstance) -> {
+                map.forEach((key, entry) -> fields.put((String) key, entry));
+                // Other maps may have another order in each process.
+                return Optional.of(
+                        map instanceof LinkedHashMap || map instanceof SortedMap ? fields : new TreeMap<>(fields));
             }
-        } else if (value instanceof Map<?, ?> map && map.keySet().stream().allMatch(String.class::isInstance)) {
-            map.forEach((key, entry) -> fields.put((String) key, entry));
-            // Other maps may have another order in each process.
-            return Optional.of(
-                    map instanceof LinkedHashMap || map instanceof SortedMap ? fields : new TreeMap<>(fields));
-        } else {
-            return Optional.empty();
+            case null, default -> {
+                return Optional.empty();
+            }
         }
         return Optional.of(fields);
     }

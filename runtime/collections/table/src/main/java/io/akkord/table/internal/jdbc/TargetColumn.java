@@ -123,20 +123,15 @@ public record TargetColumn(
 
     /** Returns what an optional holds, the name of a constant, an instant as a time in UTC, or else the value itself. */
     public static @Nullable Object plain(@Nullable Object value) {
-        if (value instanceof Optional<?> optional) {
-            return plain(optional.orElse(null));
-        } else if (value instanceof OptionalInt optional) {
-            return optional.isPresent() ? optional.getAsInt() : null;
-        } else if (value instanceof OptionalLong optional) {
-            return optional.isPresent() ? optional.getAsLong() : null;
-        } else if (value instanceof OptionalDouble optional) {
-            return optional.isPresent() ? optional.getAsDouble() : null;
-        } else if (value instanceof Instant time) {
-            return time.atOffset(ZoneOffset.UTC);
-        } else if (value instanceof ZonedDateTime time) {
-            return time.toOffsetDateTime();
-        }
-        return value instanceof Enum<?> constant ? constant.name() : value;
+        return switch (value) {
+            case Optional<?> optional -> plain(optional.orElse(null));
+            case OptionalInt optional -> optional.isPresent() ? optional.getAsInt() : null;
+            case OptionalLong optional -> optional.isPresent() ? optional.getAsLong() : null;
+            case OptionalDouble optional -> optional.isPresent() ? optional.getAsDouble() : null;
+            case Instant time -> time.atOffset(ZoneOffset.UTC);
+            case ZonedDateTime time -> time.toOffsetDateTime();
+            case null, default -> value instanceof Enum<?> constant ? constant.name() : value;
+        };
     }
 
     /** Converts a {@link #plain} value for {@link #bind}. */
@@ -257,14 +252,12 @@ public record TargetColumn(
     }
 
     private String text(Object value) {
-        if (value instanceof OffsetDateTime time) {
-            return withEra(time.withOffsetSameInstant(ZoneOffset.UTC));
-        } else if (value instanceof LocalDateTime || value instanceof LocalDate) {
-            return withEra((Temporal) value);
-        } else if (value instanceof byte[] bytes) {
-            return "\\x" + HexFormat.of().formatHex(bytes);
-        }
-        return isObject(value) ? json(value) : value.toString();
+        return switch (value) {
+            case OffsetDateTime time -> withEra(time.withOffsetSameInstant(ZoneOffset.UTC));
+            case LocalDateTime _, LocalDate _ -> withEra((Temporal) value);
+            case byte[] bytes -> "\\x" + HexFormat.of().formatHex(bytes);
+            default -> isObject(value) ? json(value) : value.toString();
+        };
     }
 
     /** PostgreSQL knows neither a sign before a year nor the year zero. */

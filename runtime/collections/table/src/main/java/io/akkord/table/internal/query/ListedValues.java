@@ -29,19 +29,19 @@ public record ListedValues(List<Object> values) {
 
     /** Partitions are records, also those of a user's own source, so their files can be found without knowing their types. */
     private static void collect(@Nullable Object value, List<Object> values) {
-        if (value instanceof Record record && !(value instanceof StoredFile)) {
-            if (record.getClass().getRecordComponents().length > 0) {
-                JavaTypes.components(record.getClass())
-                        .forEach(each -> collect(JavaTypes.valueOf(each, record), values));
+        switch (value) {
+            case Record record
+            when !(value instanceof StoredFile) -> {
+                if (record.getClass().getRecordComponents().length > 0) {
+                    JavaTypes.components(record.getClass())
+                            .forEach(each -> collect(JavaTypes.valueOf(each, record), values));
+                }
             }
-        } else if (value instanceof Collection<?> elements) {
-            elements.forEach(element -> collect(element, values));
-        } else if (value instanceof Map<?, ?> map) {
-            map.forEach((key, entry) -> collect(Arrays.asList(key, entry), values));
-        } else if (value instanceof Optional<?> optional) {
-            collect(optional.orElse(null), values);
-        } else {
-            values.add(value instanceof StoredFile ? value : Arrays.deepToString(new Object[] {value}));
+            case Collection<?> elements -> elements.forEach(element -> collect(element, values));
+            case Map<?, ?> map -> map.forEach((key, entry) -> collect(Arrays.asList(key, entry), values));
+            case Optional<?> optional -> collect(optional.orElse(null), values);
+            case null, default ->
+                values.add(value instanceof StoredFile ? value : Arrays.deepToString(new Object[] {value}));
         }
     }
 }

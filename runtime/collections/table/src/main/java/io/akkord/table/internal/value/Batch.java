@@ -83,19 +83,18 @@ public record Batch(List<List<@Nullable Object>> rows, Size size) {
     }
 
     private static long bytesOf(@Nullable Object value) {
-        if (value instanceof String text) {
-            return OBJECT_BYTES + (long) text.length();
-        } else if (value instanceof byte[] bytes) {
-            return OBJECT_BYTES + (long) bytes.length;
-        } else if (value instanceof Map<?, ?> map) {
-            return bytesOf(map.keySet()) + bytesOf(map.values());
-        } else if (value instanceof Collection<?> elements) {
-            long sum = OBJECT_BYTES;
-            for (Object element : elements) {
-                sum += REFERENCE_BYTES + bytesOf(element);
+        return switch (value) {
+            case String text -> OBJECT_BYTES + (long) text.length();
+            case byte[] bytes -> OBJECT_BYTES + (long) bytes.length;
+            case Map<?, ?> map -> bytesOf(map.keySet()) + bytesOf(map.values());
+            case Collection<?> elements -> {
+                long sum = OBJECT_BYTES;
+                for (Object element : elements) {
+                    sum += REFERENCE_BYTES + bytesOf(element);
+                }
+                yield sum;
             }
-            return sum;
-        }
-        return value == null ? 0 : OBJECT_BYTES / 2;
+            case null, default -> value == null ? 0 : OBJECT_BYTES / 2;
+        };
     }
 }

@@ -136,36 +136,28 @@ public final class ToEngine {
     }
 
     private static String scalar(Object value, SqlType type) {
-        if (value instanceof String || value instanceof Character) {
-            return wellFormed(value.toString());
-        } else if (value instanceof BigDecimal decimal) {
-            return exact(decimal, type).toPlainString();
-        } else if (value instanceof Enum<?> constant) {
-            return constant.name();
-        } else if (value instanceof byte[] bytes) {
-            return HexFormat.of().withPrefix("\\x").formatHex(bytes);
-        }
-        return value instanceof Number ? value.toString() : timeOrOther(value, type);
+        return switch (value) {
+            case String _, Character _ -> wellFormed(value.toString());
+            case BigDecimal decimal -> exact(decimal, type).toPlainString();
+            case Enum<?> constant -> constant.name();
+            case byte[] bytes -> HexFormat.of().withPrefix("\\x").formatHex(bytes);
+            default -> value instanceof Number ? value.toString() : timeOrOther(value, type);
+        };
     }
 
     private static String timeOrOther(Object value, SqlType type) {
-        if (value instanceof LocalDate date) {
-            return TimeTexts.of(date);
-        } else if (value instanceof LocalTime time) {
-            return TimeTexts.of(time, type);
-        } else if (value instanceof OffsetTime time) {
-            return TimeTexts.of(time.toLocalTime(), type)
-                    + time.getOffset().getId().replace("Z", "+00");
-        } else if (value instanceof LocalDateTime time) {
-            return TimeTexts.of(time, type);
-        } else if (value instanceof TemporalAccessor time) {
-            return TimeTexts.of(Instant.from(time), type);
-        } else if (value instanceof Duration time) {
-            return TimeTexts.of(new Interval(Period.ZERO, time), type);
-        } else if (value instanceof Period period) {
-            return TimeTexts.of(new Interval(period, Duration.ZERO), type);
-        }
-        return value instanceof Interval interval ? TimeTexts.of(interval, type) : value.toString();
+        return switch (value) {
+            case LocalDate date -> TimeTexts.of(date);
+            case LocalTime time -> TimeTexts.of(time, type);
+            case OffsetTime time ->
+                TimeTexts.of(time.toLocalTime(), type)
+                        + time.getOffset().getId().replace("Z", "+00");
+            case LocalDateTime time -> TimeTexts.of(time, type);
+            case TemporalAccessor time -> TimeTexts.of(Instant.from(time), type);
+            case Duration time -> TimeTexts.of(new Interval(Period.ZERO, time), type);
+            case Period period -> TimeTexts.of(new Interval(period, Duration.ZERO), type);
+            default -> value instanceof Interval interval ? TimeTexts.of(interval, type) : value.toString();
+        };
     }
 
     private static BigDecimal exact(BigDecimal value, SqlType type) {

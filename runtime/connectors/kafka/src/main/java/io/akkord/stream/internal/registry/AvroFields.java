@@ -46,23 +46,24 @@ final class AvroFields {
     /** Returns nothing if the value is of a kind that has no fields. */
     static Optional<Map<String, Object>> of(Object value, Schema schema) {
         Map<String, Object> fields = new HashMap<>();
-        if (value instanceof Map<?, ?> map) {
-            map.forEach((name, each) -> fields.put(name.toString(), each));
-        } else if (value instanceof IndexedRecord record) {
-            record.getSchema().getFields().forEach(field -> fields.put(field.name(), record.get(field.pos())));
-        } else if (value instanceof Record) {
-            ACCESSORS
-                    .get(value.getClass())
-                    .computeIfAbsent(schema, same -> accessors(value.getClass(), schema))
-                    .forEach((name, accessor) -> {
-                        try {
-                            fields.put(name, accessor.invoke(value));
-                        } catch (ReflectiveOperationException e) {
-                            throw new IllegalArgumentException(accessor + " has failed", e);
-                        }
-                    });
-        } else {
-            return Optional.empty();
+        switch (value) {
+            case Map<?, ?> map -> map.forEach((name, each) -> fields.put(name.toString(), each));
+            case IndexedRecord record ->
+                record.getSchema().getFields().forEach(field -> fields.put(field.name(), record.get(field.pos())));
+            case Record _ ->
+                ACCESSORS
+                        .get(value.getClass())
+                        .computeIfAbsent(schema, same -> accessors(value.getClass(), schema))
+                        .forEach((name, accessor) -> {
+                            try {
+                                fields.put(name, accessor.invoke(value));
+                            } catch (ReflectiveOperationException e) {
+                                throw new IllegalArgumentException(accessor + " has failed", e);
+                            }
+                        });
+            case null, default -> {
+                return Optional.empty();
+            }
         }
         return Optional.of(fields);
     }
