@@ -126,7 +126,7 @@
     <snappy-java.version>1.1.10.13</snappy-java.version>
     <avro.version>1.12.2</avro.version>
     <protobuf.version>4.37.1</protobuf.version>
-    <aircompressor.version>2.0.3</aircompressor.version>
+    <aircompressor.version>3.18</aircompressor.version>
     <zstd-jni.version>1.6.0-3</zstd-jni.version>
     <woodstox.version>7.4.0</woodstox.version>
     <rocksdb.version>11.14.0</rocksdb.version>
@@ -445,7 +445,7 @@
       </dependency>
       <dependency>
         <groupId>io.airlift</groupId>
-        <artifactId>aircompressor</artifactId>
+        <artifactId>aircompressor-v3</artifactId>
         <version>${aircompressor.version}</version>
       </dependency>
       <dependency>

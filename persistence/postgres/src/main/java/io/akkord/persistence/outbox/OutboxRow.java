@@ -2,8 +2,8 @@ package io.akkord.persistence.outbox;
 
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.outbox.OutboxRequest;
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.Optional;
 
 /** A row of the outbox in a backup. Its encoding ends with a checksum, which also reveals a row that changed while it was read. */

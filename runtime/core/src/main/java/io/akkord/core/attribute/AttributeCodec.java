@@ -1,8 +1,8 @@
 package io.akkord.core.attribute;
 
 import io.akkord.api.Attributes;
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -1,7 +1,7 @@
 package io.akkord.core.await;
 
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 
 /**
  * A value that has come into a graph from outside. A large one is in the graph's folder of the checkpoint store, as if it were the

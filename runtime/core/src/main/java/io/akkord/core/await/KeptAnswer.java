@@ -4,8 +4,8 @@ import io.akkord.api.EntityGraph;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.FailureCodec;
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.Optional;
 
 /**

@@ -7,7 +7,7 @@ import io.akkord.api.Task;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.core.packed.LayoutHeader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.packed.Sha256;
 import java.util.HexFormat;
 

@@ -1,7 +1,7 @@
 package io.akkord.core.await;
 
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.akkord.core.graph;
 
 import io.akkord.api.Awaited;
 import io.akkord.api.GraphId;
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

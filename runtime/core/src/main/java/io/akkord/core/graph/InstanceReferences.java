@@ -1,6 +1,6 @@
 package io.akkord.core.graph;
 
-import io.akkord.core.packed.PackedReader;
+import io.akkord.api.internal.bytes.PackedReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

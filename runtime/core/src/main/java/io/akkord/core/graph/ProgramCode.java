@@ -5,8 +5,8 @@ import io.akkord.api.internal.QueryLabel;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.attribute.AttributeCodec;
 import io.akkord.core.attribute.AttributeKeys;
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.akkord.core.graph;
 
 import io.akkord.api.TaskOptions;
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

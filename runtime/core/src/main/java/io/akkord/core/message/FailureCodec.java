@@ -1,7 +1,7 @@
 package io.akkord.core.message;
 
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.stream.Stream;
 
 /** A {@link Failure} as packed bytes, as snapshots and the literals of tasks that recover hold it. */

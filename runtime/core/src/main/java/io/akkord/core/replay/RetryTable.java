@@ -2,8 +2,8 @@ package io.akkord.core.replay;
 
 import io.akkord.api.RetryPolicy;
 import io.akkord.core.message.Failure;
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.akkord.core.replay;
 
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.Growth;
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

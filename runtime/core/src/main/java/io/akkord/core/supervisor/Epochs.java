@@ -1,6 +1,6 @@
 package io.akkord.core.supervisor;
 
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.packed.Sha256;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.Timeline;

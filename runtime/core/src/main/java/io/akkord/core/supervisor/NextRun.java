@@ -7,7 +7,7 @@ import io.akkord.core.await.KeptAnswer;
 import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.packed.Sha256;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;

@@ -11,7 +11,7 @@ import io.akkord.core.graph.growth.CallHeader.Place;
 import io.akkord.core.graph.growth.CallHeader.Reuse;
 import io.akkord.core.graph.growth.CallHeader.Role;
 import io.akkord.core.graph.growth.Growth;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.packed.Sha256;
 import io.akkord.core.replay.CallText;
 import io.akkord.core.replay.Markers;

@@ -22,7 +22,7 @@ import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.packed.Sha256;
 import io.akkord.execution.call.ProgramCalls;
 import io.akkord.execution.call.WorkflowThreads;

@@ -8,7 +8,7 @@ import io.akkord.api.Sharing;
 import io.akkord.api.StandingGraphs;
 import io.akkord.core.await.RunIds;
 import io.akkord.core.graph.ProgramCode;
-import io.akkord.core.packed.PackedReader;
+import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.Recipient;

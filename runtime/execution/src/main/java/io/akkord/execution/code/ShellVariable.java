@@ -1,7 +1,7 @@
 package io.akkord.execution.code;
 
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.execution.operation.OperationMissingException;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.type.CollectionCoercion;

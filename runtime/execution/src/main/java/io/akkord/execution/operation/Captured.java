@@ -2,8 +2,8 @@ package io.akkord.execution.operation;
 
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.execution.value.Immutability;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.type.CollectionCoercion;

@@ -1,5 +1,7 @@
 package io.akkord.persistence.leveldb.file;
 
+import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.api.internal.bytes.Varints;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -14,19 +16,19 @@ import org.iq80.leveldb.WriteBatch;
  */
 public final class Batch implements WriteBatch {
 
-    private final Output changes = new Output(512).fixed(0, Long.BYTES).fixed(0, Integer.BYTES);
+    private final PackedWriter changes = new PackedWriter(512).littleEndian(0, Long.BYTES).littleEndian(0, Integer.BYTES);
     private int count;
 
     @Override
     public WriteBatch put(byte[] key, byte[] value) {
-        changes.fixed(KeyVersion.VALUE, 1).withLength(key).withLength(value);
+        changes.littleEndian(KeyVersion.VALUE, 1).bytes(key).bytes(value);
         count++;
         return this;
     }
 
     @Override
     public WriteBatch delete(byte[] key) {
-        changes.fixed(KeyVersion.DELETION, 1).withLength(key);
+        changes.littleEndian(KeyVersion.DELETION, 1).bytes(key);
         count++;
         return this;
     }

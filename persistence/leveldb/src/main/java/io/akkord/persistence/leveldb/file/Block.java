@@ -1,5 +1,10 @@
 package io.akkord.persistence.leveldb.file;
 
+import io.airlift.compress.v3.MalformedInputException;
+import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
+import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
+import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.api.internal.bytes.Varints;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -19,6 +24,7 @@ public record Block(long offset, long size) {
     static final int TRAILER = 5;
     private static final int PLAIN = 0;
     private static final int SNAPPY = 1;
+    private static final int MAX_EXPANSION = 64;
 
     static Block read(ByteBuffer in) {
         return new Block(Varints.next(in), Varints.next(in));
@@ -30,7 +36,7 @@ public record Block(long offset, long size) {
     }
 
     byte[] toBytes() {
-        return new Output(16).varint(offset).varint(size).toBytes();
+        return new PackedWriter(16).unsigned(offset).unsigned(size).toBytes();
     }
 
     public boolean liesWithin(long fileSize) {
@@ -52,13 +58,21 @@ public record Block(long offset, long size) {
         }
         try {
             in.limit(length);
-            return Optional.of(entries(compression == SNAPPY ? ByteBuffer.wrap(Snappy.unpack(in)) : in));
-        } catch (BufferUnderflowException | IllegalArgumentException | IndexOutOfBoundsException e) {
+            return Optional.of(entries(compression == SNAPPY ? uncompress(stored, length) : in));
+        } catch (BufferUnderflowException | IllegalArgumentException | IndexOutOfBoundsException | MalformedInputException e) {
             return Optional.empty();
         }
     }
 
-    private static List<KeyVersion> entries(ByteBuffer in) {
+    private static ByteBuffer uncompress(byte[] stored, int length) {
+SnappyJavaDecompressor snappy = new SnappyJavaDecompressor();
+int size = snappy.getUncompressedLength(stored, 0);
+if (size < 0 || size > (long) MAX_EXPANSION * length) { throw new IllegalArgumentException("a compressed block cannot have " + size + " bytes"); }
+byte[] plain = new byte[size];
+return ByteBuffer.wrap(plain, 0, snappy.decompress(stored, 0, length, plain, 0, size));
+}
+
+private static List<KeyVersion> entries(ByteBuffer in) {
         int restarts = in.order(ByteOrder.LITTLE_ENDIAN).getInt(in.limit() - 4);
         in.limit(in.limit() - 4 - 4 * restarts);
         List<KeyVersion> entries = new ArrayList<>();
@@ -79,28 +93,30 @@ public record Block(long offset, long size) {
 
     /** @param restartInterval after how many entries a key is stored whole, so that the native library can search */
     static byte[] encode(List<KeyVersion> entries, int restartInterval) {
-        Output out = new Output(8192);
-        Output restarts = new Output(64).fixed(0, 4);
+        PackedWriter out = new PackedWriter(8192);
+        PackedWriter restarts = new PackedWriter(64).littleEndian(0, 4);
         byte[] before = KeyVersion.NOTHING;
         for (int i = 0; i < entries.size(); i++) {
             if (i > 0 && i % restartInterval == 0) {
-                restarts.fixed(out.size(), 4);
+                restarts.littleEndian(out.size(), 4);
                 before = KeyVersion.NOTHING;
             }
             byte[] key = entries.get(i).storedKey();
             byte[] value = entries.get(i).value();
             int shared = Math.max(0, Arrays.mismatch(before, key));
-            out.varint(shared).varint((long) key.length - shared).varint(value.length);
+            out.unsigned(shared).unsigned((long) key.length - shared).unsigned(value.length);
             out.raw(key, shared, key.length - shared).raw(value);
             before = key;
         }
-        return seal(out.raw(restarts.toBytes()).fixed(restarts.size() / 4, 4).toBytes());
+        return seal(out.raw(restarts.toBytes()).littleEndian(restarts.size() / 4, 4).toBytes());
     }
 
     private static byte[] seal(byte[] plain) {
-        byte[] packed = Snappy.pack(plain);
-        boolean pays = packed.length < plain.length - plain.length / 8;
-        byte[] content = pays ? packed : plain;
+        SnappyJavaCompressor snappy = new SnappyJavaCompressor();
+byte[] packed = new byte[snappy.maxCompressedLength(plain.length)];
+int length = snappy.compress(plain, 0, plain.length, packed, 0, packed.length);
+boolean pays = length < plain.length - plain.length / 8;
+        byte[] content = pays ? Arrays.copyOf(packed, length) : plain;
         ByteBuffer out = ByteBuffer.allocate(content.length + TRAILER).order(ByteOrder.LITTLE_ENDIAN);
         out.put(content).put((byte) (pays ? SNAPPY : PLAIN));
         return out.putInt(MaskedCrc.of(out, 0, content.length + 1)).array();

@@ -1,5 +1,7 @@
 package io.akkord.persistence.leveldb.file;
 
+import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.api.internal.bytes.Varints;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -157,14 +159,14 @@ public final class Manifest {
 
     /** The content of a manifest that says everything in one record. */
     public static byte[] encode(Collection<Table> tables, long firstLog, long nextFile, long lastSequence) {
-        Output out = new Output(1024);
-        out.varint(COMPARATOR).withLength("leveldb.BytewiseComparator".getBytes(StandardCharsets.US_ASCII));
-        out.varint(FIRST_LOG).varint(firstLog).varint(NEXT_FILE).varint(nextFile);
-        out.varint(LAST_SEQUENCE).varint(lastSequence);
+        PackedWriter out = new PackedWriter(1024);
+        out.unsigned(COMPARATOR).bytes("leveldb.BytewiseComparator".getBytes(StandardCharsets.US_ASCII));
+        out.unsigned(FIRST_LOG).unsigned(firstLog).unsigned(NEXT_FILE).unsigned(nextFile);
+        out.unsigned(LAST_SEQUENCE).unsigned(lastSequence);
         for (Table table : tables) {
-            out.varint(NEW_TABLE).varint(table.level()).varint(table.number()).varint(table.size());
-            out.withLength(table.smallest().storedKey())
-                    .withLength(table.largest().storedKey());
+            out.unsigned(NEW_TABLE).unsigned(table.level()).unsigned(table.number()).unsigned(table.size());
+            out.bytes(table.smallest().storedKey())
+                    .bytes(table.largest().storedKey());
         }
         return LogFile.encode(0, out.toBytes());
     }

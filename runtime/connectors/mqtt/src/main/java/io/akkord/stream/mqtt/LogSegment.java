@@ -1,8 +1,8 @@
 package io.akkord.stream.mqtt;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.stream.internal.Frame;
-import io.akkord.stream.internal.store.ByteReader;
-import io.akkord.stream.internal.store.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,9 +35,9 @@ record LogSegment(long first, Session session, String loss, List<byte[]> message
     }
 
     byte[] encode() {
-        ByteWriter head = new ByteWriter().oneByte(FORMAT).varLong(first).text(loss);
-        head.text(session.logId()).text(session.clientId());
-        head.oneByte(session.broker().ordinal()).varLong(session.lastPacket());
+        PackedWriter head = new PackedWriter().oneByte(FORMAT).signed(first).sizedText(loss);
+        head.sizedText(session.logId()).sizedText(session.clientId());
+        head.oneByte(session.broker().ordinal()).signed(session.lastPacket());
         session.filters().forEach(head::text);
         List<byte[]> records = new ArrayList<>(List.of(head.toBytes()));
         records.addAll(messages);
@@ -47,23 +47,23 @@ record LogSegment(long first, Session session, String loss, List<byte[]> message
     /** Returns nothing if the bytes are not those of the segment with that offset. */
     static Optional<LogSegment> decode(long first, byte[] bytes) {
         return Frame.records(bytes).filter(records -> !records.isEmpty()).flatMap(records -> {
-            ByteReader head = new ByteReader(records.get(0), 0);
-            if (head.oneByte() != FORMAT || head.varLong() != first) {
+            PackedReader head = new PackedReader(records.get(0));
+            if (head.oneByte() != FORMAT || head.signed() != first) {
                 return Optional.empty();
             }
-            String loss = head.text();
+            String loss = head.sizedText();
             return Optional.of(new LogSegment(first, session(head), loss, records.subList(1, records.size())));
         });
     }
 
-    private static Session session(ByteReader head) {
-        String logId = head.text();
-        String clientId = head.text();
+    private static Session session(PackedReader head) {
+        String logId = head.sizedText();
+        String clientId = head.sizedText();
         BrokerKind broker = BrokerKind.values()[head.oneByte()];
-        int lastPacket = (int) head.varLong();
+        int lastPacket = (int) head.signed();
         List<String> filters = new ArrayList<>();
-        while (head.hasMore()) {
-            filters.add(head.text());
+        while (!head.atEnd()) {
+            filters.add(head.sizedText());
         }
         return new Session(logId, clientId, List.copyOf(filters), broker, lastPacket);
     }

@@ -1,8 +1,8 @@
 package io.akkord.stream.mqtt;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.stream.connect.SourceRecord;
-import io.akkord.stream.internal.store.ByteReader;
-import io.akkord.stream.internal.store.ByteWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,19 +22,19 @@ record Message(byte[] bytes, Packet packet, Runnable acknowledgement) {
     }
 
     static byte[] encode(Instant time, String topic, byte[] payload, List<SourceRecord.Header> properties) {
-        ByteWriter out = new ByteWriter().varLong(time.toEpochMilli()).text(topic);
-        out.varLong(properties.size());
-        properties.forEach(property -> out.text(property.name()).sized(Objects.requireNonNull(property.value())));
+        PackedWriter out = new PackedWriter().signed(time.toEpochMilli()).sizedText(topic);
+        out.signed(properties.size());
+        properties.forEach(property -> out.sizedText(property.name()).sized(Objects.requireNonNull(property.value())));
         return out.raw(payload).toBytes();
     }
 
     static SourceRecord decode(String split, long offset, byte[] bytes) {
-        ByteReader in = new ByteReader(bytes, 0);
-        Instant time = Instant.ofEpochMilli(in.varLong());
+        PackedReader in = new PackedReader(bytes);
+        Instant time = Instant.ofEpochMilli(in.signed());
         byte[] topic = in.sized();
         List<SourceRecord.Header> properties = new ArrayList<>();
-        for (long left = in.varLong(); left > 0; left--) {
-            properties.add(new SourceRecord.Header(in.text(), in.sized()));
+        for (long left = in.signed(); left > 0; left--) {
+            properties.add(new SourceRecord.Header(in.sizedText(), in.sized()));
         }
         return new SourceRecord(split, offset, topic, in.rest(), List.copyOf(properties), Optional.of(time));
     }

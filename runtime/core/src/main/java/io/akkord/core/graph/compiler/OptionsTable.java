@@ -2,7 +2,7 @@ package io.akkord.core.graph.compiler;
 
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.TableCodec;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.PartColumn;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.FailureCodec;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.List;
 
 /**

@@ -2,8 +2,8 @@ package io.akkord.core.graph.growth;
 
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

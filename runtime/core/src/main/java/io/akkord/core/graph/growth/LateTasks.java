@@ -6,7 +6,7 @@ import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.FailureTypes;
-import io.akkord.core.packed.PackedReader;
+import io.akkord.api.internal.bytes.PackedReader;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;

@@ -4,7 +4,7 @@ import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.TableCodec;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;

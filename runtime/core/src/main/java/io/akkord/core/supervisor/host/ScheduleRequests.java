@@ -2,7 +2,7 @@ package io.akkord.core.supervisor.host;
 
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Schedule;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.Recipient;

@@ -2,7 +2,7 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.core.await.Inheritance;
 import io.akkord.core.await.WaitTable;
-import io.akkord.core.packed.PackedReader;
+import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Optional;
 

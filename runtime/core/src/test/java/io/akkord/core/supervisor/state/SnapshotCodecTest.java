@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.FailureCodec;
-import io.akkord.core.packed.PackedReader;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.replay.CallMarks;
 import io.akkord.core.replay.CleanUpTable;
 import java.util.function.Consumer;

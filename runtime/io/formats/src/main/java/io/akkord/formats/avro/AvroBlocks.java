@@ -2,7 +2,7 @@ package io.akkord.formats.avro;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.airlift.compress.snappy.SnappyDecompressor;
+import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import io.akkord.formats.text.BinaryFormat;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
@@ -133,8 +133,8 @@ final class AvroBlocks implements Closeable {
         if (end < 1) {
             throw new EOFException();
         }
-        byte[] plain = new byte[allowed(SnappyDecompressor.getUncompressedLength(stored, 0))];
-        new SnappyDecompressor().decompress(stored, 0, end, plain, 0, plain.length);
+        byte[] plain = new byte[allowed(new SnappyJavaDecompressor().getUncompressedLength(stored, 0))];
+        new SnappyJavaDecompressor().decompress(stored, 0, end, plain, 0, plain.length);
         CRC32 checksum = new CRC32();
         checksum.update(plain);
         if ((int) checksum.getValue() != ByteBuffer.wrap(stored).getInt(end)) {

@@ -7,7 +7,7 @@ import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
-import io.akkord.core.packed.PackedWriter;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.simulation.check.SimTask;
 import io.akkord.simulation.check.SimTask.Kind;
 import io.akkord.simulation.check.Tasks;

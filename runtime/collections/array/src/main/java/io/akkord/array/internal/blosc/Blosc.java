@@ -1,9 +1,9 @@
 package io.akkord.array.internal.blosc;
 
-import io.airlift.compress.Decompressor;
-import io.airlift.compress.lz4.Lz4Decompressor;
-import io.airlift.compress.snappy.SnappyDecompressor;
-import io.airlift.compress.zstd.ZstdDecompressor;
+import io.airlift.compress.v3.Decompressor;
+import io.airlift.compress.v3.lz4.Lz4JavaDecompressor;
+import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
+import io.airlift.compress.v3.zstd.ZstdJavaDecompressor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -95,10 +95,10 @@ public final class Blosc {
     private void unpack(int from, int packed, byte[] to, int at, int length) throws IOException {
         int unpacked = switch (flags >> 5) {
             case 0 -> BloscLz.decode(stored.array(), from, packed, to, at, length);
-            case 1 -> unpack(new Lz4Decompressor(), from, packed, to, at, length);
-            case 2 -> unpack(new SnappyDecompressor(), from, packed, to, at, length);
+            case 1 -> unpack(new Lz4JavaDecompressor(), from, packed, to, at, length);
+            case 2 -> unpack(new SnappyJavaDecompressor(), from, packed, to, at, length);
             case 3 -> inflate(from, packed, to, at, length);
-            case 4 -> unpack(new ZstdDecompressor(), from, packed, to, at, length);
+            case 4 -> unpack(new ZstdJavaDecompressor(), from, packed, to, at, length);
             default -> throw new IOException("Blosc's compression number " + (flags >> 5) + " is unknown");
         };
         if (unpacked != length) {

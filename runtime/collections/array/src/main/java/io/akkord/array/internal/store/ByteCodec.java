@@ -1,8 +1,8 @@
 package io.akkord.array.internal.store;
 
-import io.airlift.compress.lz4.Lz4Decompressor;
-import io.airlift.compress.zstd.ZstdDecompressor;
-import io.airlift.compress.zstd.ZstdInputStream;
+import io.airlift.compress.v3.lz4.Lz4JavaDecompressor;
+import io.airlift.compress.v3.zstd.ZstdJavaDecompressor;
+import io.airlift.compress.v3.zstd.ZstdJavaInputStream;
 import io.akkord.array.internal.blosc.Blosc;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -27,12 +27,12 @@ enum ByteCodec {
     ZSTD {
         @Override
         byte[] undo(byte[] stored) throws IOException {
-            long length = ZstdDecompressor.getDecompressedSize(stored, 0, stored.length);
+            long length = new ZstdJavaDecompressor().getDecompressedSize(stored, 0, stored.length);
             if (length < 0) {
-                return all(new ZstdInputStream(new ByteArrayInputStream(stored)));
+                return all(new ZstdJavaInputStream(new ByteArrayInputStream(stored)));
             }
             byte[] bytes = new byte[Math.toIntExact(length)];
-            int written = new ZstdDecompressor().decompress(stored, 0, stored.length, bytes, 0, bytes.length);
+            int written = new ZstdJavaDecompressor().decompress(stored, 0, stored.length, bytes, 0, bytes.length);
             return written == bytes.length ? bytes : Arrays.copyOf(bytes, written);
         }
     },
@@ -53,7 +53,7 @@ enum ByteCodec {
         @Override
         byte[] undo(byte[] stored) throws IOException {
             byte[] bytes = new byte[littleEndian(stored).getInt()];
-            int length = new Lz4Decompressor().decompress(stored, 4, stored.length - 4, bytes, 0, bytes.length);
+            int length = new Lz4JavaDecompressor().decompress(stored, 4, stored.length - 4, bytes, 0, bytes.length);
             return Arrays.copyOf(bytes, length);
         }
     },

@@ -1,9 +1,10 @@
 package io.akkord.stream.internal.operator;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.stream.internal.state.PartitionState;
 import io.akkord.stream.internal.state.StateEntry;
 import io.akkord.stream.internal.state.StateKey;
-import io.akkord.stream.internal.store.ByteWriter;
 import io.akkord.stream.process.ListState;
 import io.akkord.stream.process.MapState;
 import io.akkord.stream.process.ValueState;
@@ -52,7 +53,7 @@ final class NamedStates {
         final byte[] first;
 
         Named(char kind, String name) {
-            this.first = new ByteWriter().oneByte(kind).text(name).oneByte(0).toBytes();
+            this.first = new PackedWriter().oneByte(kind).sizedText(name).oneByte(0).toBytes();
         }
 
         byte[] end() {
@@ -111,7 +112,7 @@ final class NamedStates {
         public void add(V value) {
             state.put(
                     key,
-                    state.appended(new ByteWriter().raw(first)),
+                    state.appended(new PackedWriter().raw(first)),
                     new StateEntry(StateEntry.UNDECLARED, present(value)));
         }
 
@@ -132,7 +133,7 @@ final class NamedStates {
         }
 
         byte[] suffix(M mapKey) {
-            return new ByteWriter()
+            return new PackedWriter()
                     .raw(first)
                     .raw(state.key(Values.copy(present(mapKey))).canonical())
                     .toBytes();

@@ -1,10 +1,11 @@
 package io.akkord.stream.internal.operator;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.Operation2;
 import io.akkord.stream.internal.state.PartitionState;
 import io.akkord.stream.internal.state.StateEntry;
 import io.akkord.stream.internal.state.StateKey;
-import io.akkord.stream.internal.store.ByteWriter;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +72,7 @@ final class OpenAggregates {
     }
 
     private static byte[] piece(long end, long index, byte[] suffix) {
-        return new ByteWriter().varLong(end).varLong(index).raw(suffix).toBytes();
+        return new PackedWriter().signed(end).signed(index).raw(suffix).toBytes();
     }
 
     static boolean isLarge(Object value) {

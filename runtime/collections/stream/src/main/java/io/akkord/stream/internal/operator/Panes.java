@@ -1,11 +1,11 @@
 package io.akkord.stream.internal.operator;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.Operation2;
 import io.akkord.stream.internal.state.PartitionState;
 import io.akkord.stream.internal.state.StateEntry;
 import io.akkord.stream.internal.state.StateKey;
-import io.akkord.stream.internal.store.ByteReader;
-import io.akkord.stream.internal.store.ByteWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -37,18 +37,18 @@ final class Panes {
         }
 
         byte[] timer(long number) {
-            ByteWriter start = new ByteWriter().oneByte(ordinal());
-            return (this == PANE ? start.varLong(number) : start.sortableLong(number)).toBytes();
+            PackedWriter start = new PackedWriter().oneByte(ordinal());
+            return (this == PANE ? start.signed(number) : start.sortableLong(number)).toBytes();
         }
 
         long numberOf(PartitionState.Row timer) {
-            ByteReader in = new ByteReader(timer.suffix(), 1);
-            return this == PANE ? in.varLong() : in.sortableLong();
+            PackedReader in = new PackedReader(timer.suffix(), 1);
+            return this == PANE ? in.signed() : in.sortableLong();
         }
 
         /** It begins with a padded number, which the suffix of no piece in {@link OpenAggregates} does. */
         byte[] entry(long number) {
-            return new ByteWriter()
+            return new PackedWriter()
                     .oneByte(0x80)
                     .oneByte(0)
                     .oneByte(ordinal())
@@ -89,7 +89,7 @@ final class Panes {
     NavigableMap<Long, Aggregate> closed(StateKey key, long from, long to) {
         NavigableMap<Long, Aggregate> panes = new TreeMap<>();
         for (PartitionState.Row row : state.range(key, Kind.PANE.entry(from), Kind.PANE.entry(to))) {
-            long pane = new ByteReader(row.suffix(), row.suffix().length - Long.BYTES).sortableLong();
+            long pane = new PackedReader(row.suffix(), row.suffix().length - Long.BYTES).sortableLong();
             panes.put(pane, Aggregate.of(row.entry(), 0));
         }
         return panes;

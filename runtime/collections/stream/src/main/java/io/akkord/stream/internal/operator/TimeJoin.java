@@ -1,11 +1,11 @@
 package io.akkord.stream.internal.operator;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.bag.value.Pair;
 import io.akkord.stream.internal.state.PartitionState;
 import io.akkord.stream.internal.state.StateEntry;
 import io.akkord.stream.internal.state.StateKey;
-import io.akkord.stream.internal.store.ByteReader;
-import io.akkord.stream.internal.store.ByteWriter;
 import io.akkord.stream.internal.time.Event;
 import io.akkord.stream.internal.time.Position;
 import io.akkord.stream.internal.time.Watermark;
@@ -95,8 +95,8 @@ public record TimeJoin(long withinMillis, int outerSides) implements KeyedOperat
                 new StateEntry(StateEntry.UNDECLARED, isSettled));
     }
 
-    private static ByteWriter start(int side, long time) {
-        return new ByteWriter().oneByte(side).sortableLong(time);
+    private static PackedWriter start(int side, long time) {
+        return new PackedWriter().oneByte(side).sortableLong(time);
     }
 
     @Override
@@ -152,7 +152,7 @@ public record TimeJoin(long withinMillis, int outerSides) implements KeyedOperat
             Position own = event.position();
             out.emit(
                     own.compareTo(other) >= 0 ? own.pairedWith(other, stored.number(5)) : other.pairedWith(own, repeat),
-                    Math.max(event.time(), new ByteReader(partner.suffix(), 1).sortableLong()),
+                    Math.max(event.time(), new PackedReader(partner.suffix(), 1).sortableLong()),
                     event.key(),
                     result(event.side(), event.value(), Optional.of(stored.value())));
             if (stored.number(0) == UNMATCHED) {

@@ -1,7 +1,8 @@
 package io.akkord.stream.internal.outbox;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.internal.StateCodec;
-import io.akkord.stream.internal.store.ByteWriter;
 import io.akkord.stream.internal.store.StateFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -40,9 +41,9 @@ record Notes(StateFolder folder, String output, Entry entry) {
     long firstNumber(long next, Callable<Long> ofSink) throws Exception {
         String file = file(Long.toHexString(next));
         if (!folder.has(file)) {
-            folder.write(file, new ByteWriter().varLong(ofSink.call()).toBytes());
+            folder.write(file, new PackedWriter().signed(ofSink.call()).toBytes());
         }
-        return folder.read(file).varLong();
+        return folder.read(file).signed();
     }
 
     /** The rejections of a piece, in their order. */

@@ -1,11 +1,11 @@
 package io.akkord.stream.internal.state;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.AkkordException;
 import io.akkord.api.TaskCodec;
 import io.akkord.api.internal.StateCodec;
 import io.akkord.bag.internal.exchange.Keys;
-import io.akkord.stream.internal.store.ByteReader;
-import io.akkord.stream.internal.store.ByteWriter;
 import io.akkord.stream.value.StreamException;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -30,28 +30,28 @@ final class EntryCodec {
     }
 
     byte[] encode(StateKey key, StateEntry entry) {
-        ByteWriter out =
-                new ByteWriter().sized(key.encoded()).oneByte(entry.role()).oneByte(entry.numbers().length);
+        PackedWriter out =
+                new PackedWriter().sized(key.encoded()).oneByte(entry.role()).oneByte(entry.numbers().length);
         for (long number : entry.numbers()) {
-            out.varLong(number);
+            out.signed(number);
         }
         return out.raw(codec.encodeState(entry.value(), valueClasses)).toBytes();
     }
 
     StateEntry entry(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes, 0);
+        PackedReader in = new PackedReader(bytes);
         in.sized();
         int role = in.oneByte();
         long[] numbers = new long[in.oneByte()];
-        Arrays.setAll(numbers, index -> in.varLong());
+        Arrays.setAll(numbers, index -> in.signed());
         return new StateEntry(role, decode(in.rest()), numbers);
     }
 
     PartitionState.Row row(Map.Entry<byte[], byte[]> stored) {
-        ByteReader in = KeySpace.atHash(stored.getKey());
-        int hash = in.unsignedInt();
+        PackedReader in = KeySpace.atHash(stored.getKey());
+        int hash = in.fixedInt();
         byte[] bytes = in.sized();
-        byte[] encoded = new ByteReader(stored.getValue(), 0).sized();
+        byte[] encoded = new PackedReader(stored.getValue()).sized();
         StateKey key = new StateKey(decode(encoded.length == 0 ? bytes : encoded), hash, bytes, encoded);
         return new PartitionState.Row(key, in.rest(), entry(stored.getValue()));
     }

@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.state;
 
-import io.akkord.stream.internal.store.ByteReader;
-import io.akkord.stream.internal.store.ByteWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.List;
 
 /**
@@ -27,8 +27,8 @@ enum KeySpace {
         this.orderBytes = orderBytes;
     }
 
-    ByteWriter start() {
-        return new ByteWriter().oneByte(ordinal());
+    PackedWriter start() {
+        return new PackedWriter().oneByte(ordinal());
     }
 
     boolean contains(byte[] stored) {
@@ -36,7 +36,7 @@ enum KeySpace {
     }
 
     /** Reads a stored key from the hash on. */
-    static ByteReader atHash(byte[] stored) {
-        return new ByteReader(stored, 1 + ALL.get(stored[0]).orderBytes);
+    static PackedReader atHash(byte[] stored) {
+        return new PackedReader(stored, 1 + ALL.get(stored[0]).orderBytes);
     }
 }

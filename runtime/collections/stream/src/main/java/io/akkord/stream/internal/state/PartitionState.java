@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.state;
 
-import io.akkord.stream.internal.store.ByteReader;
-import io.akkord.stream.internal.store.ByteWriter;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.stream.internal.store.Replica;
 import io.akkord.stream.internal.store.Transaction;
 import io.akkord.stream.internal.time.Event;
@@ -65,8 +65,8 @@ public final class PartitionState implements AutoCloseable {
     }
 
     /** Completes a suffix so that it sorts after all earlier ones with the same start. */
-    public byte[] appended(ByteWriter start) {
-        return start.sortableLong(batch).unsignedInt(sequence++).toBytes();
+    public byte[] appended(PackedWriter start) {
+        return start.sortableLong(batch).fixedInt(sequence++).toBytes();
     }
 
     public @Nullable StateEntry get(StateKey key, byte[] suffix) {
@@ -137,14 +137,14 @@ public final class PartitionState implements AutoCloseable {
     public void buffer(StateKey key, Event event) {
         held++;
         Position at = event.position();
-        ByteWriter start = KeySpace.BUFFER
+        PackedWriter start = KeySpace.BUFFER
                 .start()
                 .sortableLong(at.time())
-                .unsignedInt(at.rank())
+                .fixedInt(at.rank())
                 .sortableLong(at.sequence())
                 .sortableLong(at.tie());
         transaction.put(
-                key.stored(start, appended(new ByteWriter())),
+                key.stored(start, appended(new PackedWriter())),
                 codec.encode(key, new StateEntry(event.side(), event.value(), event.time())));
     }
 
@@ -162,8 +162,8 @@ public final class PartitionState implements AutoCloseable {
         if (first == null) {
             return null;
         }
-        ByteReader in = new ByteReader(first.getKey(), 1);
-        Position position = new Position(in.sortableLong(), rank, Integer.toUnsignedLong(in.unsignedInt()), 0);
+        PackedReader in = new PackedReader(first.getKey(), 1);
+        Position position = new Position(in.sortableLong(), rank, Integer.toUnsignedLong(in.fixedInt()), 0);
         return new Pending(position, position.sequence(), first);
     }
 
@@ -172,9 +172,9 @@ public final class PartitionState implements AutoCloseable {
         if (first == null) {
             return null;
         }
-        ByteReader in = new ByteReader(first.getKey(), 1);
-        Position position = new Position(in.sortableLong(), in.unsignedInt(), in.sortableLong(), in.sortableLong());
-        return new Pending(position, Integer.toUnsignedLong(in.unsignedInt()), first);
+        PackedReader in = new PackedReader(first.getKey(), 1);
+        Position position = new Position(in.sortableLong(), in.fixedInt(), in.sortableLong(), in.sortableLong());
+        return new Pending(position, Integer.toUnsignedLong(in.fixedInt()), first);
     }
 
     /** Removes a timer or a buffered record. */

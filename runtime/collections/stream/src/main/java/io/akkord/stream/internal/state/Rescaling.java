@@ -1,8 +1,8 @@
 package io.akkord.stream.internal.state;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.Operation1;
-import io.akkord.stream.internal.store.ByteReader;
-import io.akkord.stream.internal.store.ByteWriter;
 import io.akkord.stream.internal.store.PartitionId;
 import io.akkord.stream.internal.store.Replica;
 import io.akkord.stream.internal.store.Replicas;
@@ -29,10 +29,10 @@ public record Rescaling(PartitionId target, int parallelism, long batch)
         }
         AtomicLong held = new AtomicLong();
         StateVersion version = Replicas.ofWorker().use(target, StateVersion.EMPTY, replica -> {
-            ByteWriter lineage = new ByteWriter().varLong(parallelism);
+            PackedWriter lineage = new PackedWriter().signed(parallelism);
             for (Partition partition : overlapping) {
                 copy(partition.version(), replica, held);
-                lineage.text(partition.version().head());
+                lineage.sizedText(partition.version().head());
             }
             return replica.snapshot(batch, lineage.toBytes());
         });
@@ -51,7 +51,7 @@ public record Rescaling(PartitionId target, int parallelism, long batch)
             from.moveTo(version);
             try (SortedStore.Cursor entries = from.store().scanAll()) {
                 for (byte[] chunk = nextChunk(entries, held); chunk.length > 0; chunk = nextChunk(entries, held)) {
-                    to.apply(new ByteReader(chunk, 0));
+                    to.apply(new PackedReader(chunk));
                 }
             }
         }
@@ -61,13 +61,13 @@ public record Rescaling(PartitionId target, int parallelism, long batch)
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException();
         }
-        ByteWriter chunk = new ByteWriter();
+        PackedWriter chunk = new PackedWriter();
         for (long bytes = 0; bytes < CHUNK_BYTES; ) {
             Map.Entry<byte[], byte[]> entry = entries.next();
             if (entry == null) {
                 break;
             }
-            if (StateKey.partitionOfHash(KeySpace.atHash(entry.getKey()).unsignedInt(), parallelism)
+            if (StateKey.partitionOfHash(KeySpace.atHash(entry.getKey()).fixedInt(), parallelism)
                     == target.index()) {
                 chunk.sized(entry.getKey()).sized(entry.getValue());
                 held.addAndGet(KeySpace.BUFFER.contains(entry.getKey()) ? 1 : 0);

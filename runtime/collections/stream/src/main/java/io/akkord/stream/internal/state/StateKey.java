@@ -1,8 +1,9 @@
 package io.akkord.stream.internal.state;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.StableHash;
 import io.akkord.bag.internal.exchange.Keys;
-import io.akkord.stream.internal.store.ByteWriter;
 import java.util.Arrays;
 import java.util.Comparator;
 
@@ -10,7 +11,7 @@ import java.util.Comparator;
 public final class StateKey {
     /** The order of keys in the store. */
     public static final Comparator<StateKey> STORED_ORDER = Comparator.comparingLong(StateKey::order)
-            .thenComparing(key -> key.stored(new ByteWriter(), PartitionState.NO_SUFFIX), Arrays::compareUnsigned);
+            .thenComparing(key -> key.stored(new PackedWriter(), PartitionState.NO_SUFFIX), Arrays::compareUnsigned);
 
     private final Object value;
     private final int hash;
@@ -55,8 +56,8 @@ public final class StateKey {
         return encoded;
     }
 
-    byte[] stored(ByteWriter start, byte[] suffix) {
-        return start.unsignedInt(hash).sized(canonical).raw(suffix).toBytes();
+    byte[] stored(PackedWriter start, byte[] suffix) {
+        return start.fixedInt(hash).sized(canonical).raw(suffix).toBytes();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.akkord.stream.internal.store;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -30,8 +32,8 @@ final class HeapStore implements SortedStore {
     }
 
     @Override
-    public void apply(ByteReader changes) {
-        while (changes.hasMore()) {
+    public void apply(PackedReader changes) {
+        while (!changes.atEnd()) {
             byte[] key = changes.sized();
             byte[] value = changes.sized();
             byte[] before = value.length == 0 ? entries.remove(key) : entries.put(key, value);
@@ -45,7 +47,7 @@ final class HeapStore implements SortedStore {
 
     /** All entries as a change log. */
     byte[] toChanges() {
-        ByteWriter out = new ByteWriter();
+        PackedWriter out = new PackedWriter();
         entries.forEach((key, value) -> out.sized(key).sized(value));
         return out.toBytes();
     }

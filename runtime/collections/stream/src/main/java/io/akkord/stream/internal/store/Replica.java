@@ -1,5 +1,7 @@
 package io.akkord.stream.internal.store;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -34,11 +36,11 @@ public final class Replica implements AutoCloseable {
 
     /** Reads only the missing change logs if the replica has an ancestor of this version, and otherwise the snapshot too. */
     public void moveTo(StateVersion target) throws IOException {
-        Deque<ByteReader> logs = new ArrayDeque<>();
+        Deque<PackedReader> logs = new ArrayDeque<>();
         String file = target.head();
         while (!file.equals(version.head()) && !file.equals(target.snapshot())) {
-            ByteReader log = id.folder().read(file);
-            file = log.text();
+            PackedReader log = id.folder().read(file);
+            file = log.sizedText();
             logs.push(log);
         }
         if (!file.equals(version.head())) {
@@ -65,11 +67,11 @@ public final class Replica implements AutoCloseable {
     }
 
     /** Changes only the local copy. A {@linkplain #snapshot snapshot} has to follow. */
-    public void apply(ByteReader changes) throws IOException {
+    public void apply(PackedReader changes) throws IOException {
         store.apply(changes);
         if (store instanceof HeapStore heap && heap.isFull()) {
             store = new RocksStore(RocksStore.newFolder());
-            store.apply(new ByteReader(heap.toChanges(), 0));
+            store.apply(new PackedReader(heap.toChanges()));
         }
     }
 
@@ -78,8 +80,8 @@ public final class Replica implements AutoCloseable {
         if (changes.length == 0) {
             return version;
         }
-        apply(new ByteReader(changes, 0));
-        byte[] log = new ByteWriter().text(version.head()).raw(changes).toBytes();
+        apply(new PackedReader(changes));
+        byte[] log = new PackedWriter().sizedText(version.head()).raw(changes).toBytes();
         if (version.needsSnapshot(log.length)) {
             return snapshot(batch, log);
         }

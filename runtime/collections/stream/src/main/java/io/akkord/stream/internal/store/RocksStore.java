@@ -1,5 +1,7 @@
 package io.akkord.stream.internal.store;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.internal.memory.MemoryBudget;
@@ -152,13 +154,13 @@ final class RocksStore implements SortedStore {
     }
 
     @Override
-    public void apply(ByteReader changes) {
+    public void apply(PackedReader changes) {
         if (reserve.room(bytesApplied) < 0) {
             throw new UncheckedIOException(reserve.refusal());
         }
         try (WriteBatch batch = new WriteBatch();
                 WriteOptions unlogged = new WriteOptions().setDisableWAL(true)) {
-            while (changes.hasMore()) {
+            while (!changes.atEnd()) {
                 byte[] key = changes.sized();
                 byte[] value = changes.sized();
                 bytesApplied += key.length + value.length;

@@ -1,5 +1,7 @@
 package io.akkord.stream.internal.store;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.internal.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +56,7 @@ record Snapshot(Map<String, Table> tables, Map<String, byte[]> metadata, byte[] 
         if (metadata.isEmpty()) {
             release.run();
             HeapStore heap = new HeapStore();
-            heap.apply(new ByteReader(entries, 0));
+            heap.apply(new PackedReader(entries));
             return heap;
         }
         Path local = RocksStore.newFolder();
@@ -93,22 +95,22 @@ record Snapshot(Map<String, Table> tables, Map<String, byte[]> metadata, byte[] 
     }
 
     byte[] toBytes() {
-        ByteWriter out = new ByteWriter().varLong(tables.size());
+        PackedWriter out = new PackedWriter().signed(tables.size());
         tables.forEach((name, table) ->
-                out.text(name).text(table.file()).varLong(table.bytes()).varLong(table.checksum()));
-        out.varLong(metadata.size());
-        metadata.forEach((name, content) -> out.text(name).sized(content));
+                out.sizedText(name).sizedText(table.file()).signed(table.bytes()).signed(table.checksum()));
+        out.signed(metadata.size());
+        metadata.forEach((name, content) -> out.sizedText(name).sized(content));
         return out.raw(entries).toBytes();
     }
 
-    static Snapshot read(ByteReader in) {
+    static Snapshot read(PackedReader in) {
         Map<String, Table> tables = new TreeMap<>();
-        for (long left = in.varLong(); left > 0; left--) {
-            tables.put(in.text(), new Table(in.text(), in.varLong(), in.varLong()));
+        for (long left = in.signed(); left > 0; left--) {
+            tables.put(in.sizedText(), new Table(in.sizedText(), in.signed(), in.signed()));
         }
         Map<String, byte[]> metadata = new TreeMap<>();
-        for (long left = in.varLong(); left > 0; left--) {
-            metadata.put(in.text(), in.sized());
+        for (long left = in.signed(); left > 0; left--) {
+            metadata.put(in.sizedText(), in.sized());
         }
         return new Snapshot(tables, metadata, in.rest());
     }

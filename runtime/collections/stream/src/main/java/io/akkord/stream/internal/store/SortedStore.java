@@ -1,5 +1,7 @@
 package io.akkord.stream.internal.store;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -33,7 +35,7 @@ public sealed interface SortedStore extends AutoCloseable permits HeapStore, Roc
     }
 
     /** Applies a change log, which is a sequence of keys with values. An empty value deletes its key. */
-    void apply(ByteReader changes);
+    void apply(PackedReader changes);
 
     @Override
     void close();

@@ -1,5 +1,7 @@
 package io.akkord.stream.internal.store;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.Surroundings;
@@ -88,21 +90,21 @@ public record StateFolder(String name) {
     /** Returns false if another attempt has written the file. */
     public boolean write(String file, byte[] content) throws IOException {
         return Storage.unguarded().createIfAbsent(url(file), out -> {
-            out.write(new ByteWriter()
+            out.write(new PackedWriter()
                     .oneByte(FORMAT)
-                    .unsignedInt(checksum(content, 0))
+                    .fixedInt(checksum(content, 0))
                     .toBytes());
             out.write(content);
         });
     }
 
-    public ByteReader read(String file) throws IOException {
+    public PackedReader read(String file) throws IOException {
         try (InputStream in = open(file)) {
             byte[] bytes = in.readAllBytes();
-            ByteReader reader = new ByteReader(bytes, 0);
+            PackedReader reader = new PackedReader(bytes);
             if (bytes.length < HEADER_BYTES
                     || reader.oneByte() != FORMAT
-                    || reader.unsignedInt() != checksum(bytes, HEADER_BYTES)) {
+                    || reader.fixedInt() != checksum(bytes, HEADER_BYTES)) {
                 throw unusable(file, "is damaged");
             }
             return reader;

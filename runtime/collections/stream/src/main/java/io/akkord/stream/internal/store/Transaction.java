@@ -1,5 +1,7 @@
 package io.akkord.stream.internal.store;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -115,8 +117,8 @@ public final class Transaction implements AutoCloseable {
 
     /** The change log, as {@link SortedStore#apply} takes it. */
     public byte[] changes() {
-        ByteWriter out = new ByteWriter();
-        deleted.forEach(key -> out.sized(key).varLong(0));
+        PackedWriter out = new PackedWriter();
+        deleted.forEach(key -> out.sized(key).signed(0));
         written.forEach((key, value) -> out.sized(key).sized(value));
         return out.toBytes();
     }

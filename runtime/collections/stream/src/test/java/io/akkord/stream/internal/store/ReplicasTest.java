@@ -1,5 +1,7 @@
 package io.akkord.stream.internal.store;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.TaskEnvironment;
@@ -60,7 +62,7 @@ class ReplicasTest {
                 byte[] key = {++batches};
                 return replica.commit(
                         batches,
-                        new ByteWriter()
+                        new PackedWriter()
                                 .sized(COUNTER)
                                 .sized(key)
                                 .sized(key)

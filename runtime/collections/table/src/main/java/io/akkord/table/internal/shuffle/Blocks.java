@@ -1,7 +1,7 @@
 package io.akkord.table.internal.shuffle;
 
-import io.airlift.compress.lz4.Lz4Compressor;
-import io.airlift.compress.lz4.Lz4Decompressor;
+import io.airlift.compress.v3.lz4.Lz4JavaCompressor;
+import io.airlift.compress.v3.lz4.Lz4JavaDecompressor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -11,7 +11,7 @@ final class Blocks {
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
     private static final int LEAST_COMPRESSED_BYTES = 1024;
 
-    private final Lz4Compressor compressor = new Lz4Compressor();
+    private final Lz4JavaCompressor compressor = new Lz4JavaCompressor();
     private byte[] stored = new byte[HEADER_BYTES];
     private byte[] plain = new byte[0];
 
@@ -45,7 +45,7 @@ final class Blocks {
         } else {
             stored = atLeast(stored, length);
             require(in.readNBytes(stored, 0, length) == length
-                    && new Lz4Decompressor().decompress(stored, 0, length, plain, 0, size) == size);
+                    && new Lz4JavaDecompressor().decompress(stored, 0, length, plain, 0, size) == size);
         }
         return ByteBuffer.wrap(plain, 0, size);
     }

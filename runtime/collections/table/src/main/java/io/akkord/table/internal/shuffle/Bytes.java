@@ -30,16 +30,6 @@ final class Bytes {
         return word & ~(-1L << (4 * length) << (4 * length));
     }
 
-    static int readVarint(ByteBuffer in) {
-        int value = 0;
-        for (int shift = 0; ; shift += 7) {
-            byte next = in.get();
-            value |= (next & 0x7F) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
-    }
 
     void addVarint(int value) {
         int rest = value;

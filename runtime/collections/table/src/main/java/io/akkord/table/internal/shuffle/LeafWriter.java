@@ -1,5 +1,6 @@
 package io.akkord.table.internal.shuffle;
 
+import io.akkord.api.internal.bytes.Varints;
 import io.akkord.table.internal.source.staging.PlainParquet;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -29,7 +30,7 @@ final class LeafWriter {
     void copyRow(ByteBuffer in) {
         int repetition = 0;
         do {
-            int tag = Bytes.readVarint(in);
+            int tag = (int) Varints.next(in);
             entries++;
             definitions.add(Math.min(tag, leaf.maxDefinition()));
             if (tag >= leaf.maxDefinition()) {
@@ -37,7 +38,7 @@ final class LeafWriter {
             }
             if (leaf.maxRepetition() > 0) {
                 repetitions.add(repetition);
-                repetition = Bytes.readVarint(in);
+                repetition = (int) Varints.next(in);
             }
         } while (repetition > 0);
     }

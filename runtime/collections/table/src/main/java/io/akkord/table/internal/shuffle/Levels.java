@@ -1,5 +1,6 @@
 package io.akkord.table.internal.shuffle;
 
+import io.akkord.api.internal.bytes.Varints;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -36,7 +37,7 @@ final class Levels {
         }
 
         private void beginRun() {
-            int header = Bytes.readVarint(in);
+            int header = (int) Varints.next(in);
             isPacked = (header & 1) == 1;
             leftInRun = (header >>> 1) * (isPacked ? 8 : 1);
             level = isPacked ? 0 : take((bits + 7) / 8 * 8);

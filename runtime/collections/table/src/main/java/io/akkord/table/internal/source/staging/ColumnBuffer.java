@@ -1,5 +1,6 @@
 package io.akkord.table.internal.source.staging;
 
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.table.internal.source.thrift.StructBuilder;
 import java.io.ByteArrayOutputStream;
@@ -87,19 +88,15 @@ public final class ColumnBuffer {
 
     /** Which rows have a value: after the length, one run of ones, or else a bit for each. */
     ByteBuffer definitionLevels() {
-        ByteArrayOutputStream levels = new ByteArrayOutputStream();
-        levels.writeBytes(new byte[Integer.BYTES]);
-        if (nulls.isEmpty()) {
-            StructBuilder.writeVarint(2L * count, levels);
-            levels.write(1);
-        } else {
-            byte[] bits = Arrays.copyOf(nulls.toByteArray(), (count + 7) / 8);
-            StructBuilder.writeVarint(2L * bits.length + 1, levels);
-            for (byte eight : bits) {
-                levels.write(~eight);
-            }
-        }
-        return ByteBuffer.wrap(levels.toByteArray())
+        PackedWriter levels = new PackedWriter().fixedInt(0);
+if (nulls.isEmpty()) {
+levels.unsigned(2L * count).oneByte(1);
+} else {
+byte[] bits = Arrays.copyOf(nulls.toByteArray(), (count + 7) / 8);
+levels.unsigned(2L * bits.length + 1);
+for (byte eight : bits) { levels.oneByte(~eight); }
+}
+return ByteBuffer.wrap(levels.toBytes())
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(0, levels.size() - Integer.BYTES);
     }

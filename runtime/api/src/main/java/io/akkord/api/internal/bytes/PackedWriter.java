@@ -1,5 +1,6 @@
-package io.akkord.core.packed;
+package io.akkord.api.internal.bytes;
 
+import java.nio.charset.StandardCharsets;
 import io.akkord.api.internal.UnicodeText;
 import java.util.Arrays;
 
@@ -10,8 +11,12 @@ import java.util.Arrays;
  */
 public final class PackedWriter {
 
-    private byte[] bytes = new byte[32];
-    private int size;
+    private byte[] bytes;
+private int size;
+
+public PackedWriter() { this(32); }
+
+public PackedWriter(int expectedSize) { bytes = new byte[expectedSize]; }
 
     private void reserve(int more) {
         int needed = Math.addExact(size, more);
@@ -53,8 +58,21 @@ public final class PackedWriter {
         return this;
     }
 
-    /** Length and differences. */
-    public PackedWriter ints(int[] values) {
+    /** A number in four bytes, big-endian. */
+public PackedWriter fixedInt(int value) { return littleEndian(Integer.reverseBytes(value), Integer.BYTES); }
+
+/** A number in eight bytes that sort as the numbers do. */
+public PackedWriter sortableLong(long value) { return fixedLong(value ^ Long.MIN_VALUE); }
+
+/** The lowest bytes of a number, the lowest first. */
+public PackedWriter littleEndian(long value, int width) {
+reserve(width);
+for (int i = 0; i < width; i++) { bytes[size++] = (byte) (value >>> (8 * i)); }
+return this;
+}
+
+/** Length and differences. */
+public PackedWriter ints(int[] values) {
         unsigned(values.length);
         int before = 0;
         for (int value : values) {
@@ -77,12 +95,24 @@ public final class PackedWriter {
 
     /** Length and bytes. */
     public PackedWriter bytes(byte[] values) {
-        unsigned(values.length);
-        reserve(values.length);
-        System.arraycopy(values, 0, bytes, size, values.length);
-        size += values.length;
-        return this;
-    }
+        return unsigned(values.length).raw(values);
+}
+
+/** As {@link #bytes}, with a signed length, as the state of streams has it. */
+public PackedWriter sized(byte[] values) { return signed(values.length).raw(values); }
+
+/** As {@link #sized}, of UTF-8. */
+public PackedWriter sizedText(String value) { return sized(value.getBytes(StandardCharsets.UTF_8)); }
+
+/** Bytes without their length. */
+public PackedWriter raw(byte[] values) { return raw(values, 0, values.length); }
+
+public PackedWriter raw(byte[] values, int from, int length) {
+reserve(length);
+System.arraycopy(values, from, bytes, size, length);
+size += length;
+return this;
+}
 
     /**
      * Length and UTF-8.

@@ -1,5 +1,6 @@
-package io.akkord.core.packed;
+package io.akkord.api.internal.bytes;
 
+import java.util.Arrays;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
@@ -19,7 +20,9 @@ public final class PackedReader {
         this(bytes, 0, bytes.length);
     }
 
-    /** Reads a part of the bytes. */
+    public PackedReader(byte[] bytes, int from) { this(bytes, from, bytes.length); }
+
+/** Reads a part of the bytes. */
     public PackedReader(byte[] bytes, int from, int to) {
         this.bytes = bytes;
         this.at = Objects.checkFromToIndex(from, to, bytes.length);
@@ -73,7 +76,15 @@ public final class PackedReader {
         return value;
     }
 
-    private int length() {
+    public int fixedInt() {
+int value = 0;
+for (int i = 0; i < Integer.BYTES; i++) { value = value << 8 | (oneByte() & 0xFF); }
+return value;
+}
+
+public long sortableLong() { return fixedLong() ^ Long.MIN_VALUE; }
+
+private int length() {
         int length = unsignedInt();
         if (length > end - at) {
             throw truncated();
@@ -113,11 +124,21 @@ public final class PackedReader {
     }
 
     public byte[] bytes() {
-        int length = length();
-        byte[] values = java.util.Arrays.copyOfRange(bytes, at, at + length);
-        at += length;
-        return values;
-    }
+        return raw(length());
+}
+
+public byte[] sized() { return raw(signed()); }
+
+public String sizedText() { return new String(sized(), StandardCharsets.UTF_8); }
+
+public byte[] rest() { return raw((long) end - at); }
+
+private byte[] raw(long length) {
+if (length < 0 || length > end - at) { throw truncated(); }
+int from = at;
+at += (int) length;
+return Arrays.copyOfRange(bytes, from, at);
+}
 
     /** Goes past what {@link #bytes} would give. */
     public void skipBytes() {

@@ -1,15 +1,15 @@
-package io.akkord.persistence.leveldb.file;
+package io.akkord.api.internal.bytes;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
-/** LEB128 numbers, as LevelDB writes lengths. */
-final class Varints {
+/** Reads the unsigned numbers and the bytes of a {@link PackedWriter} from a buffer. */
+public final class Varints {
 
     private Varints() {}
 
     /** The next number; one that is longer than {@code long} counts as running out of bytes. */
-    static long next(ByteBuffer in) {
+    public static long next(ByteBuffer in) {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             byte piece = in.get();
@@ -22,11 +22,11 @@ final class Varints {
     }
 
     /** The next bytes, their length before them. */
-    static byte[] bytes(ByteBuffer in) {
+    public static byte[] bytes(ByteBuffer in) {
         return bytes(in, next(in));
     }
 
-    static byte[] bytes(ByteBuffer in, long length) {
+    public static byte[] bytes(ByteBuffer in, long length) {
         if (length < 0 || length > in.remaining()) {
             throw new BufferUnderflowException();
         }
