@@ -64,6 +64,10 @@
       <artifactId>onnxruntime</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-storage-testkit</artifactId>
       <scope>test</scope>

@@ -1,5 +1,8 @@
 package io.akkord.array.internal.store;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
@@ -17,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads Zarr metadata into maps, lists, strings, numbers, booleans and null. Integers become {@link BigInteger}s, and other
- * numbers become doubles. It uses Jackson's streaming parser, which starts much faster than an object mapper.
+ * numbers become doubles.
  */
 final class ZarrJson {
 
     /** Python writes NaN and Infinity without quotes, although JSON does not allow that. */
-    private static final JsonFactory JSON = JsonFactory.builder()
+    private static final ObjectReader JSON = JsonMapper.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-            .build();
+            .enable(DeserializationFeature.USE_BIG_INTEGER_FOR_INTS).build().readerForMapOf(Object.class);
 
     private ZarrJson() {}
 
@@ -38,8 +41,8 @@ final class ZarrJson {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw new JsonParseException(parser, "it does not begin with a brace");
             }
-            Map<String, @Nullable Object> object = readObject(parser);
-            if (parser.nextToken() != null) {
+            Map<String, @Nullable Object> object = JSON.readValue(parser);
+if (parser.nextToken() != null) {
                 throw new JsonParseException(parser, "a second value follows the first");
             }
             return object;
@@ -48,36 +51,6 @@ final class ZarrJson {
                     e.getLocation() == null ? "" : " (line " + e.getLocation().getLineNr() + ")";
             throw new IllegalArgumentException("it is not a JSON object: " + e.getOriginalMessage() + where, e);
         }
-    }
-
-    private static Map<String, @Nullable Object> readObject(JsonParser parser) throws IOException {
-        Map<String, @Nullable Object> object = new LinkedHashMap<>();
-        while (parser.nextToken() != JsonToken.END_OBJECT) {
-            String key = parser.currentName();
-            parser.nextToken();
-            object.put(key, readValue(parser));
-        }
-        return object;
-    }
-
-    private static List<@Nullable Object> readList(JsonParser parser) throws IOException {
-        List<@Nullable Object> list = new ArrayList<>();
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-            list.add(readValue(parser));
-        }
-        return list;
-    }
-
-    private static @Nullable Object readValue(JsonParser parser) throws IOException {
-        return switch (parser.currentToken()) {
-            case START_OBJECT -> readObject(parser);
-            case START_ARRAY -> readList(parser);
-            case VALUE_NUMBER_INT -> parser.getBigIntegerValue();
-            case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
-            case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
-            case VALUE_NULL -> null;
-            default -> parser.getText();
-        };
     }
 
     /** Returns the list that the object has under the key. */

@@ -1,5 +1,9 @@
 package io.akkord.learn.onnx.internal.format;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.WireFormat;
+import java.io.IOException;
+import java.util.Optional;
 import io.akkord.learn.data.LearnException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -32,42 +36,30 @@ record EncodedMessage(byte[] bytes, int from, int to) {
     }
 
     Stream<Field> fields() {
-        return StreamSupport.stream(
-                new Spliterators.AbstractSpliterator<Field>(Long.MAX_VALUE, Spliterator.ORDERED) {
-                    private final ByteBuffer in = buffer();
+CodedInputStream in = input();
+return Stream.iterate(next(in), Optional::isPresent, _ -> next(in)).map(Optional::orElseThrow);
+}
 
-                    @Override
-                    public boolean tryAdvance(Consumer<? super Field> action) {
-                        if (!in.hasRemaining()) {
-                            return false;
-                        }
-                        action.accept(next(in));
-                        return true;
-                    }
-                },
-                false);
-    }
+private Optional<Field> next(CodedInputStream in) {
+try {
+if (in.isAtEnd()) { return Optional.empty(); }
+int start = position(in);
+int tag = in.readTag();
+int type = WireFormat.getTagWireType(tag);
+int length = type == WireFormat.WIRETYPE_LENGTH_DELIMITED ? in.readRawVarint32() : 0;
+int first = position(in);
+switch (type) {
+case WireFormat.WIRETYPE_LENGTH_DELIMITED -> in.skipRawBytes(length);
+case WireFormat.WIRETYPE_START_GROUP, WireFormat.WIRETYPE_END_GROUP -> throw damaged();
+default -> in.skipField(tag);
+}
+return Optional.of(new Field(WireFormat.getTagFieldNumber(tag), type, start, new EncodedMessage(bytes, first, position(in))));
+} catch (IOException _) {
+throw damaged();
+}
+}
 
-    private Field next(ByteBuffer in) {
-        int start = in.position();
-        int tag = (int) varint(in);
-        int type = tag & ((1 << Message.TYPE_BITS) - 1);
-        long length = switch (type) {
-            case Message.VARINT -> lengthOfVarint(in);
-            case Message.FIXED_64 -> Long.BYTES;
-            case Message.FIXED_32 -> Integer.BYTES;
-            case Message.DELIMITED -> varint(in);
-            default -> throw damaged();
-        };
-        if (length < 0 || length > in.remaining()) {
-            throw damaged();
-        }
-        int first = in.position();
-        in.position(first + (int) length);
-        return new Field(tag >>> Message.TYPE_BITS, type, start, new EncodedMessage(bytes, first, in.position()));
-    }
-
-    /** Returns the content of each field of this number. */
+/** Returns the content of each field of this number. */
     Stream<EncodedMessage> all(int number) {
         return fields().filter(field -> field.number == number).map(Field::content);
     }
@@ -88,10 +80,10 @@ record EncodedMessage(byte[] bytes, int from, int to) {
     /** Reads the content as one integer or as packed ones. */
     LongStream varints() {
         LongStream.Builder values = LongStream.builder();
-        for (ByteBuffer in = buffer(); in.hasRemaining(); ) {
-            values.add(varint(in));
-        }
-        return values.build();
+        try {
+for (CodedInputStream in = input(); !in.isAtEnd(); ) { values.add(in.readInt64()); }
+} catch (IOException _) { throw damaged(); }
+return values.build();
     }
 
     /** Reads the content as integers of 4 or 8 bytes each. */
@@ -129,27 +121,11 @@ record EncodedMessage(byte[] bytes, int from, int to) {
         return ByteBuffer.wrap(bytes, from, to - from).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    private static int lengthOfVarint(ByteBuffer in) {
-        int start = in.position();
-        varint(in);
-        int length = in.position() - start;
-        in.position(start);
-        return length;
-    }
+    private CodedInputStream input() { return CodedInputStream.newInstance(bytes, from, to - from); }
 
-    private static long varint(ByteBuffer in) {
-        long value = 0;
-        for (int shift = 0; shift < Long.SIZE && in.hasRemaining(); shift += 7) {
-            byte next = in.get();
-            value |= (next & 0x7FL) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
-        throw damaged();
-    }
+private int position(CodedInputStream in) { return from + in.getTotalBytesRead(); }
 
-    static LearnException damaged() {
+static LearnException damaged() {
         return new LearnException("the model is not an ONNX file, or is truncated; export or copy it again");
     }
 }

@@ -1,26 +1,24 @@
 package io.akkord.learn.onnx.internal.format;
 
+import com.google.protobuf.CodedOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import io.akkord.api.internal.UnicodeText;
 import java.io.ByteArrayOutputStream;
 import java.util.stream.LongStream;
 
 /** A message of Protocol Buffers that is being written. For one thread. */
 final class Message {
-    static final int VARINT = 0;
-    static final int FIXED_64 = 1;
-    static final int DELIMITED = 2;
-    static final int FIXED_32 = 5;
-    static final int TYPE_BITS = 3;
+    private static final int BUFFER_BYTES = 64;
 
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+private interface Write { void to(CodedOutputStream out) throws IOException; }
 
-    Message number(int field, long value) {
-        varint(field << TYPE_BITS | VARINT);
-        varint(value);
-        return this;
-    }
+private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+private final CodedOutputStream coded = CodedOutputStream.newInstance(bytes, BUFFER_BYTES);
 
-    Message numbers(int field, long... values) {
+Message number(int field, long value) { return write(out -> out.writeInt64(field, value)); }
+
+Message numbers(int field, long... values) {
         LongStream.of(values).forEach(value -> number(field, value));
         return this;
     }
@@ -33,11 +31,7 @@ final class Message {
         return bytes(field, value.toBytes());
     }
 
-    Message message(int field, EncodedMessage value) {
-        varint(field << TYPE_BITS | DELIMITED);
-        varint((long) value.to() - value.from());
-        return append(value);
-    }
+Message message(int field, EncodedMessage value) { return write(out -> out.writeByteArray(field, value.bytes(), value.from(), value.to() - value.from())); }
 
     Message bytes(int field, byte[] value) {
         return message(field, EncodedMessage.of(value));
@@ -45,8 +39,7 @@ final class Message {
 
     /** Adds the fields of another message. */
     Message append(EncodedMessage fields) {
-        out.write(fields.bytes(), fields.from(), fields.to() - fields.from());
-        return this;
+        return write(out -> out.writeRawBytes(fields.bytes(), fields.from(), fields.to() - fields.from()));
     }
 
     EncodedMessage encoded() {
@@ -54,14 +47,11 @@ final class Message {
     }
 
     byte[] toBytes() {
-        return out.toByteArray();
+        write(CodedOutputStream::flush);
+return bytes.toByteArray();
     }
 
-    private void varint(long value) {
-        long rest = value;
-        for (; (rest & ~0x7FL) != 0; rest >>>= 7) {
-            out.write((int) (rest & 0x7F) | 0x80);
-        }
-        out.write((int) rest);
-    }
+private Message write(Write write) {
+try { write.to(coded); return this; } catch (IOException e) { throw new UncheckedIOException(e); }
+}
 }

@@ -1,5 +1,6 @@
 package io.akkord.learn.onnx.internal.format;
 
+import com.google.protobuf.WireFormat;
 import io.akkord.learn.data.LearnException;
 import java.util.Map;
 
@@ -56,7 +57,7 @@ public final class OnnxCheck {
         Map<Integer, Part> parts = FIELDS.getOrDefault(part, Map.of());
         message.fields().forEach(field -> {
             Part inner = parts.get(field.number());
-            if (inner != null && field.type() == Message.DELIMITED) {
+            if (inner != null && field.type() == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
                 walk(inner, field.content(), depth + 1);
             } else if (part == Part.TENSOR && field.number() == DATA_LOCATION) {
                 requireInside(field.content().varints().allMatch(location -> location == 0));
