@@ -129,6 +129,7 @@
     <aircompressor.version>3.18</aircompressor.version>
     <zstd-jni.version>1.6.0-3</zstd-jni.version>
     <woodstox.version>7.4.0</woodstox.version>
+    <parquet.version>1.18.2</parquet.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <!-- The classifiers of the native libraries that a program receives. The profile one-platform makes them all the same. -->
     <native.linux-x86_64>linux-x86_64</native.linux-x86_64>
@@ -462,6 +463,17 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-format-structures</artifactId>
+        <version>${parquet.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>javax.annotation</groupId>
+            <artifactId>javax.annotation-api</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>

@@ -68,6 +68,10 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.parquet</groupId>
+      <artifactId>parquet-format-structures</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-storage-testkit</artifactId>
       <scope>test</scope>

@@ -1,9 +1,6 @@
 package io.akkord.persistence.chain;
 
 import io.airlift.compress.v3.xxhash.XxHash64JavaHasher;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -23,5 +20,5 @@ final class Xx64 {
 
     static long hash(byte[] bytes) {
         return XxHash64JavaHasher.hash(bytes, 0, bytes.length, 0);
-}
+    }
 }

@@ -1,9 +1,9 @@
 package io.akkord.persistence.outbox;
 
-import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.outbox.OutboxRequest;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.outbox.OutboxRequest;
 import java.util.Optional;
 
 /** A row of the outbox in a backup. Its encoding ends with a checksum, which also reveals a row that changed while it was read. */

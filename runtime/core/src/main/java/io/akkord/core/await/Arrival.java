@@ -1,8 +1,8 @@
 package io.akkord.core.await;
 
-import io.akkord.core.graph.LiteralBlock;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.graph.LiteralBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.akkord.core.await;
 
 import io.akkord.api.EntityGraph;
 import io.akkord.api.internal.UnicodeText;
-import io.akkord.core.message.Failure;
-import io.akkord.core.message.FailureCodec;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.message.Failure;
+import io.akkord.core.message.FailureCodec;
 import java.util.Optional;
 
 /**

@@ -5,9 +5,9 @@ import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.core.packed.LayoutHeader;
-import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.packed.Sha256;
 import java.util.HexFormat;
 

@@ -1,11 +1,11 @@
 package io.akkord.core.await;
 
 import io.akkord.api.Awaited;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.graph.AwaitedCodec;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.OperationSpec;
-import io.akkord.api.internal.bytes.PackedReader;
-import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

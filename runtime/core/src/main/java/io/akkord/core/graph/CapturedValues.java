@@ -1,8 +1,8 @@
 package io.akkord.core.graph;
 
-import io.akkord.core.packed.LayoutHeader;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.packed.LayoutHeader;
 import java.util.ArrayList;
 import java.util.List;
 

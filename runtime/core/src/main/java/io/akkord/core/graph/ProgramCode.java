@@ -3,10 +3,10 @@ package io.akkord.core.graph;
 import io.akkord.api.Attributes;
 import io.akkord.api.internal.QueryLabel;
 import io.akkord.api.internal.UnicodeText;
-import io.akkord.core.attribute.AttributeCodec;
-import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.attribute.AttributeCodec;
+import io.akkord.core.attribute.AttributeKeys;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.akkord.core.replay;
 
 import io.akkord.api.RetryPolicy;
-import io.akkord.core.message.Failure;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.message.Failure;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.akkord.core.replay;
 
-import io.akkord.core.graph.CallId;
-import io.akkord.core.graph.growth.Growth;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.growth.Growth;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,13 +1,13 @@
 package io.akkord.core.supervisor;
 
 import io.akkord.api.GraphOptions;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.await.ExposedValues;
 import io.akkord.core.await.Inheritance;
 import io.akkord.core.await.KeptAnswer;
 import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.packed.Sha256;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Task;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.Sums;
 import io.akkord.core.graph.compiler.GraphCompiler;
-import io.akkord.api.internal.bytes.PackedReader;
-import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package io.akkord.core.packed;
 
-import io.akkord.api.internal.bytes.PackedReader;
-import io.akkord.api.internal.bytes.PackedWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

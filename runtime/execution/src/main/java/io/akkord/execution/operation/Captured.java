@@ -1,9 +1,9 @@
 package io.akkord.execution.operation;
 
-import io.akkord.core.graph.InstanceReferences;
-import io.akkord.core.graph.OperationSpec;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.graph.InstanceReferences;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.value.Immutability;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.type.CollectionCoercion;

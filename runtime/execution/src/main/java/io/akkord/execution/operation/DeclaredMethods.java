@@ -1,9 +1,9 @@
 package io.akkord.execution.operation;
 
 import io.akkord.api.internal.Declaration;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
-import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.execution.value.ValueCodec;

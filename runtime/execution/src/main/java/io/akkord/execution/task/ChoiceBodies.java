@@ -1,9 +1,9 @@
 package io.akkord.execution.task;
 
 import io.akkord.api.WaitTimeoutException;
+import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.message.FailureCodec;
-import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.execution.value.ValueCodec;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -16,7 +16,8 @@ import org.iq80.leveldb.WriteBatch;
  */
 public final class Batch implements WriteBatch {
 
-    private final PackedWriter changes = new PackedWriter(512).littleEndian(0, Long.BYTES).littleEndian(0, Integer.BYTES);
+    private final PackedWriter changes =
+            new PackedWriter(512).littleEndian(0, Long.BYTES).littleEndian(0, Integer.BYTES);
     private int count;
 
     @Override

@@ -59,20 +59,25 @@ public record Block(long offset, long size) {
         try {
             in.limit(length);
             return Optional.of(entries(compression == SNAPPY ? uncompress(stored, length) : in));
-        } catch (BufferUnderflowException | IllegalArgumentException | IndexOutOfBoundsException | MalformedInputException e) {
+        } catch (BufferUnderflowException
+                | IllegalArgumentException
+                | IndexOutOfBoundsException
+                | MalformedInputException e) {
             return Optional.empty();
         }
     }
 
     private static ByteBuffer uncompress(byte[] stored, int length) {
-SnappyJavaDecompressor snappy = new SnappyJavaDecompressor();
-int size = snappy.getUncompressedLength(stored, 0);
-if (size < 0 || size > (long) MAX_EXPANSION * length) { throw new IllegalArgumentException("a compressed block cannot have " + size + " bytes"); }
-byte[] plain = new byte[size];
-return ByteBuffer.wrap(plain, 0, snappy.decompress(stored, 0, length, plain, 0, size));
-}
+        SnappyJavaDecompressor snappy = new SnappyJavaDecompressor();
+        int size = snappy.getUncompressedLength(stored, 0);
+        if (size < 0 || size > (long) MAX_EXPANSION * length) {
+            throw new IllegalArgumentException("a compressed block cannot have " + size + " bytes");
+        }
+        byte[] plain = new byte[size];
+        return ByteBuffer.wrap(plain, 0, snappy.decompress(stored, 0, length, plain, 0, size));
+    }
 
-private static List<KeyVersion> entries(ByteBuffer in) {
+    private static List<KeyVersion> entries(ByteBuffer in) {
         int restarts = in.order(ByteOrder.LITTLE_ENDIAN).getInt(in.limit() - 4);
         in.limit(in.limit() - 4 - 4 * restarts);
         List<KeyVersion> entries = new ArrayList<>();
@@ -108,14 +113,15 @@ private static List<KeyVersion> entries(ByteBuffer in) {
             out.raw(key, shared, key.length - shared).raw(value);
             before = key;
         }
-        return seal(out.raw(restarts.toBytes()).littleEndian(restarts.size() / 4, 4).toBytes());
+        return seal(
+                out.raw(restarts.toBytes()).littleEndian(restarts.size() / 4, 4).toBytes());
     }
 
     private static byte[] seal(byte[] plain) {
         SnappyJavaCompressor snappy = new SnappyJavaCompressor();
-byte[] packed = new byte[snappy.maxCompressedLength(plain.length)];
-int length = snappy.compress(plain, 0, plain.length, packed, 0, packed.length);
-boolean pays = length < plain.length - plain.length / 8;
+        byte[] packed = new byte[snappy.maxCompressedLength(plain.length)];
+        int length = snappy.compress(plain, 0, plain.length, packed, 0, packed.length);
+        boolean pays = length < plain.length - plain.length / 8;
         byte[] content = pays ? Arrays.copyOf(packed, length) : plain;
         ByteBuffer out = ByteBuffer.allocate(content.length + TRAILER).order(ByteOrder.LITTLE_ENDIAN);
         out.put(content).put((byte) (pays ? SNAPPY : PLAIN));

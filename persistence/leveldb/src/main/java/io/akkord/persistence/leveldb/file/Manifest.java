@@ -164,9 +164,11 @@ public final class Manifest {
         out.unsigned(FIRST_LOG).unsigned(firstLog).unsigned(NEXT_FILE).unsigned(nextFile);
         out.unsigned(LAST_SEQUENCE).unsigned(lastSequence);
         for (Table table : tables) {
-            out.unsigned(NEW_TABLE).unsigned(table.level()).unsigned(table.number()).unsigned(table.size());
-            out.bytes(table.smallest().storedKey())
-                    .bytes(table.largest().storedKey());
+            out.unsigned(NEW_TABLE)
+                    .unsigned(table.level())
+                    .unsigned(table.number())
+                    .unsigned(table.size());
+            out.bytes(table.smallest().storedKey()).bytes(table.largest().storedKey());
         }
         return LogFile.encode(0, out.toBytes());
     }

@@ -1,7 +1,7 @@
 package io.akkord.api.internal.bytes;
 
-import java.util.Arrays;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Objects;
 
 /**
@@ -20,9 +20,11 @@ public final class PackedReader {
         this(bytes, 0, bytes.length);
     }
 
-    public PackedReader(byte[] bytes, int from) { this(bytes, from, bytes.length); }
+    public PackedReader(byte[] bytes, int from) {
+        this(bytes, from, bytes.length);
+    }
 
-/** Reads a part of the bytes. */
+    /** Reads a part of the bytes. */
     public PackedReader(byte[] bytes, int from, int to) {
         this.bytes = bytes;
         this.at = Objects.checkFromToIndex(from, to, bytes.length);
@@ -77,14 +79,18 @@ public final class PackedReader {
     }
 
     public int fixedInt() {
-int value = 0;
-for (int i = 0; i < Integer.BYTES; i++) { value = value << 8 | (oneByte() & 0xFF); }
-return value;
-}
+        int value = 0;
+        for (int i = 0; i < Integer.BYTES; i++) {
+            value = value << 8 | (oneByte() & 0xFF);
+        }
+        return value;
+    }
 
-public long sortableLong() { return fixedLong() ^ Long.MIN_VALUE; }
+    public long sortableLong() {
+        return fixedLong() ^ Long.MIN_VALUE;
+    }
 
-private int length() {
+    private int length() {
         int length = unsignedInt();
         if (length > end - at) {
             throw truncated();
@@ -125,20 +131,28 @@ private int length() {
 
     public byte[] bytes() {
         return raw(length());
-}
+    }
 
-public byte[] sized() { return raw(signed()); }
+    public byte[] sized() {
+        return raw(signed());
+    }
 
-public String sizedText() { return new String(sized(), StandardCharsets.UTF_8); }
+    public String sizedText() {
+        return new String(sized(), StandardCharsets.UTF_8);
+    }
 
-public byte[] rest() { return raw((long) end - at); }
+    public byte[] rest() {
+        return raw((long) end - at);
+    }
 
-private byte[] raw(long length) {
-if (length < 0 || length > end - at) { throw truncated(); }
-int from = at;
-at += (int) length;
-return Arrays.copyOfRange(bytes, from, at);
-}
+    private byte[] raw(long length) {
+        if (length < 0 || length > end - at) {
+            throw truncated();
+        }
+        int from = at;
+        at += (int) length;
+        return Arrays.copyOfRange(bytes, from, at);
+    }
 
     /** Goes past what {@link #bytes} would give. */
     public void skipBytes() {

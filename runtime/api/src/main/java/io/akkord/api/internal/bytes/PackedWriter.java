@@ -1,7 +1,7 @@
 package io.akkord.api.internal.bytes;
 
-import java.nio.charset.StandardCharsets;
 import io.akkord.api.internal.UnicodeText;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -12,11 +12,15 @@ import java.util.Arrays;
 public final class PackedWriter {
 
     private byte[] bytes;
-private int size;
+    private int size;
 
-public PackedWriter() { this(32); }
+    public PackedWriter() {
+        this(32);
+    }
 
-public PackedWriter(int expectedSize) { bytes = new byte[expectedSize]; }
+    public PackedWriter(int expectedSize) {
+        bytes = new byte[expectedSize];
+    }
 
     private void reserve(int more) {
         int needed = Math.addExact(size, more);
@@ -59,20 +63,26 @@ public PackedWriter(int expectedSize) { bytes = new byte[expectedSize]; }
     }
 
     /** A number in four bytes, big-endian. */
-public PackedWriter fixedInt(int value) { return littleEndian(Integer.reverseBytes(value), Integer.BYTES); }
+    public PackedWriter fixedInt(int value) {
+        return littleEndian(Integer.reverseBytes(value), Integer.BYTES);
+    }
 
-/** A number in eight bytes that sort as the numbers do. */
-public PackedWriter sortableLong(long value) { return fixedLong(value ^ Long.MIN_VALUE); }
+    /** A number in eight bytes that sort as the numbers do. */
+    public PackedWriter sortableLong(long value) {
+        return fixedLong(value ^ Long.MIN_VALUE);
+    }
 
-/** The lowest bytes of a number, the lowest first. */
-public PackedWriter littleEndian(long value, int width) {
-reserve(width);
-for (int i = 0; i < width; i++) { bytes[size++] = (byte) (value >>> (8 * i)); }
-return this;
-}
+    /** The lowest bytes of a number, the lowest first. */
+    public PackedWriter littleEndian(long value, int width) {
+        reserve(width);
+        for (int i = 0; i < width; i++) {
+            bytes[size++] = (byte) (value >>> (8 * i));
+        }
+        return this;
+    }
 
-/** Length and differences. */
-public PackedWriter ints(int[] values) {
+    /** Length and differences. */
+    public PackedWriter ints(int[] values) {
         unsigned(values.length);
         int before = 0;
         for (int value : values) {
@@ -96,23 +106,29 @@ public PackedWriter ints(int[] values) {
     /** Length and bytes. */
     public PackedWriter bytes(byte[] values) {
         return unsigned(values.length).raw(values);
-}
+    }
 
-/** As {@link #bytes}, with a signed length, as the state of streams has it. */
-public PackedWriter sized(byte[] values) { return signed(values.length).raw(values); }
+    /** As {@link #bytes}, with a signed length, as the state of streams has it. */
+    public PackedWriter sized(byte[] values) {
+        return signed(values.length).raw(values);
+    }
 
-/** As {@link #sized}, of UTF-8. */
-public PackedWriter sizedText(String value) { return sized(value.getBytes(StandardCharsets.UTF_8)); }
+    /** As {@link #sized}, of UTF-8. */
+    public PackedWriter sizedText(String value) {
+        return sized(value.getBytes(StandardCharsets.UTF_8));
+    }
 
-/** Bytes without their length. */
-public PackedWriter raw(byte[] values) { return raw(values, 0, values.length); }
+    /** Bytes without their length. */
+    public PackedWriter raw(byte[] values) {
+        return raw(values, 0, values.length);
+    }
 
-public PackedWriter raw(byte[] values, int from, int length) {
-reserve(length);
-System.arraycopy(values, from, bytes, size, length);
-size += length;
-return this;
-}
+    public PackedWriter raw(byte[] values, int from, int length) {
+        reserve(length);
+        System.arraycopy(values, from, bytes, size, length);
+        size += length;
+        return this;
+    }
 
     /**
      * Length and UTF-8.

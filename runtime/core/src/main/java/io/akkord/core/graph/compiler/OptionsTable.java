@@ -1,8 +1,8 @@
 package io.akkord.core.graph.compiler;
 
 import io.akkord.api.TaskOptions;
-import io.akkord.core.graph.TableCodec;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.graph.TableCodec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.akkord.core.graph.compiler;
 
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.collection.IntColumn;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.PartColumn;
-import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;

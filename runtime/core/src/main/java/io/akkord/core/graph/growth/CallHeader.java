@@ -1,8 +1,8 @@
 package io.akkord.core.graph.growth;
 
-import io.akkord.core.graph.CallId;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.graph.CallId;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;

@@ -1,10 +1,10 @@
 package io.akkord.core.graph.growth;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.collection.IntColumn;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.CallId;
-import io.akkord.api.internal.bytes.PackedReader;
-import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -1,10 +1,10 @@
 package io.akkord.core.graph.growth;
 
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.FailureCodec;
-import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package io.akkord.core.graph.growth;
 
-import io.akkord.core.graph.GraphSegment;
-import io.akkord.core.graph.SegmentCodec;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.SegmentCodec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,12 +1,12 @@
 package io.akkord.core.graph.growth;
 
+import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.core.collection.IntColumn;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.FailureTypes;
-import io.akkord.api.internal.bytes.PackedReader;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;

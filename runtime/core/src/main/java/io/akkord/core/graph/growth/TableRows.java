@@ -1,10 +1,10 @@
 package io.akkord.core.graph.growth;
 
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.TableCodec;
-import io.akkord.api.internal.bytes.PackedWriter;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;

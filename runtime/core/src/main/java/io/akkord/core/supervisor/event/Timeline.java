@@ -1,8 +1,8 @@
 package io.akkord.core.supervisor.event;
 
-import io.akkord.core.graph.TokenMarks;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.graph.TokenMarks;
 import java.util.Arrays;
 
 /** What a graph has recorded about losses of its journal, and its present branch. See {@link GraphEvent.TimelineEntered} for the components. */

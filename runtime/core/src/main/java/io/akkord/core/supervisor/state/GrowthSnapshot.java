@@ -1,10 +1,10 @@
 package io.akkord.core.supervisor.state;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.growth.Decided;
-import io.akkord.api.internal.bytes.PackedReader;
-import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.List;
 
 /** What the snapshot of a graph that grows from inside has behind the segments of its client. */

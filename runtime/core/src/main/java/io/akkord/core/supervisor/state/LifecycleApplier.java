@@ -1,8 +1,8 @@
 package io.akkord.core.supervisor.state;
 
+import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.core.await.Inheritance;
 import io.akkord.core.await.WaitTable;
-import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.akkord.core.supervisor.state;
 
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.await.Inheritance;
 import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.FormerFormats;
 import io.akkord.core.message.FailureCodec;
-import io.akkord.api.internal.bytes.PackedReader;
-import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.Timeline;
 import java.util.List;

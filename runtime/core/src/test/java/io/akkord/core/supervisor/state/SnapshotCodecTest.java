@@ -3,10 +3,10 @@ package io.akkord.core.supervisor.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.akkord.core.message.Failure;
-import io.akkord.core.message.FailureCodec;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.message.Failure;
+import io.akkord.core.message.FailureCodec;
 import io.akkord.core.replay.CallMarks;
 import io.akkord.core.replay.CleanUpTable;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package io.akkord.simulation.scenario;
 
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.simulation.check.SimTask;
 import io.akkord.simulation.engine.SimRandom;
 import java.util.ArrayList;

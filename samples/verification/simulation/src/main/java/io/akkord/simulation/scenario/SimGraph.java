@@ -1,13 +1,13 @@
 package io.akkord.simulation.scenario;
 
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.collection.ByteList;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
-import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.simulation.check.SimTask;
 import io.akkord.simulation.check.SimTask.Kind;
 import io.akkord.simulation.check.Tasks;

@@ -1,19 +1,16 @@
 package io.akkord.array.internal.store;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +24,9 @@ final class ZarrJson {
     /** Python writes NaN and Infinity without quotes, although JSON does not allow that. */
     private static final ObjectReader JSON = JsonMapper.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-            .enable(DeserializationFeature.USE_BIG_INTEGER_FOR_INTS).build().readerForMapOf(Object.class);
+            .enable(DeserializationFeature.USE_BIG_INTEGER_FOR_INTS)
+            .build()
+            .readerForMapOf(Object.class);
 
     private ZarrJson() {}
 
@@ -42,7 +41,7 @@ final class ZarrJson {
                 throw new JsonParseException(parser, "it does not begin with a brace");
             }
             Map<String, @Nullable Object> object = JSON.readValue(parser);
-if (parser.nextToken() != null) {
+            if (parser.nextToken() != null) {
                 throw new JsonParseException(parser, "a second value follows the first");
             }
             return object;

@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.operator;
 
-import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.stream.internal.state.PartitionState;
 import io.akkord.stream.internal.state.StateEntry;
@@ -53,7 +52,8 @@ final class NamedStates {
         final byte[] first;
 
         Named(char kind, String name) {
-            this.first = new PackedWriter().oneByte(kind).sizedText(name).oneByte(0).toBytes();
+            this.first =
+                    new PackedWriter().oneByte(kind).sizedText(name).oneByte(0).toBytes();
         }
 
         byte[] end() {

@@ -1,8 +1,7 @@
 package io.akkord.stream.internal.operator;
 
-import io.akkord.api.internal.bytes.PackedReader;
-import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.Operation2;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.stream.internal.state.PartitionState;
 import io.akkord.stream.internal.state.StateEntry;
 import io.akkord.stream.internal.state.StateKey;

@@ -1,8 +1,7 @@
 package io.akkord.stream.internal.outbox;
 
-import io.akkord.api.internal.bytes.PackedReader;
-import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.internal.StateCodec;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.stream.internal.store.StateFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

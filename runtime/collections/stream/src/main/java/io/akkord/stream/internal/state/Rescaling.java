@@ -1,8 +1,8 @@
 package io.akkord.stream.internal.state;
 
+import io.akkord.api.Operation1;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
-import io.akkord.api.Operation1;
 import io.akkord.stream.internal.store.PartitionId;
 import io.akkord.stream.internal.store.Replica;
 import io.akkord.stream.internal.store.Replicas;
@@ -67,8 +67,7 @@ public record Rescaling(PartitionId target, int parallelism, long batch)
             if (entry == null) {
                 break;
             }
-            if (StateKey.partitionOfHash(KeySpace.atHash(entry.getKey()).fixedInt(), parallelism)
-                    == target.index()) {
+            if (StateKey.partitionOfHash(KeySpace.atHash(entry.getKey()).fixedInt(), parallelism) == target.index()) {
                 chunk.sized(entry.getKey()).sized(entry.getValue());
                 held.addAndGet(KeySpace.BUFFER.contains(entry.getKey()) ? 1 : 0);
                 bytes += entry.getKey().length + entry.getValue().length;

@@ -1,8 +1,7 @@
 package io.akkord.stream.internal.state;
 
-import io.akkord.api.internal.bytes.PackedReader;
-import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.StableHash;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.bag.internal.exchange.Keys;
 import java.util.Arrays;
 import java.util.Comparator;

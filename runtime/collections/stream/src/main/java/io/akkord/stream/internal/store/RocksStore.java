@@ -1,8 +1,7 @@
 package io.akkord.stream.internal.store;
 
-import io.akkord.api.internal.bytes.PackedReader;
-import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.internal.scratch.LibraryFolder;

@@ -1,8 +1,8 @@
 package io.akkord.stream.internal.store;
 
+import io.akkord.api.internal.Surroundings;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
-import io.akkord.api.internal.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,8 +96,10 @@ record Snapshot(Map<String, Table> tables, Map<String, byte[]> metadata, byte[] 
 
     byte[] toBytes() {
         PackedWriter out = new PackedWriter().signed(tables.size());
-        tables.forEach((name, table) ->
-                out.sizedText(name).sizedText(table.file()).signed(table.bytes()).signed(table.checksum()));
+        tables.forEach((name, table) -> out.sizedText(name)
+                .sizedText(table.file())
+                .signed(table.bytes())
+                .signed(table.checksum()));
         out.signed(metadata.size());
         metadata.forEach((name, content) -> out.sizedText(name).sized(content));
         return out.raw(entries).toBytes();

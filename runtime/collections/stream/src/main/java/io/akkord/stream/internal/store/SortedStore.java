@@ -1,7 +1,6 @@
 package io.akkord.stream.internal.store;
 
 import io.akkord.api.internal.bytes.PackedReader;
-import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;

@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.store;
 
-import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,10 +1,9 @@
 package io.akkord.stream.internal.store;
 
-import io.akkord.api.internal.bytes.PackedReader;
-import io.akkord.api.internal.bytes.PackedWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.internal.scratch.Provisions;
 import java.nio.file.Files;

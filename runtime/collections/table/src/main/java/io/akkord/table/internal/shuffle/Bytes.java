@@ -30,7 +30,6 @@ final class Bytes {
         return word & ~(-1L << (4 * length) << (4 * length));
     }
 
-
     void addVarint(int value) {
         int rest = value;
         for (; rest >>> 7 != 0; rest >>>= 7) {

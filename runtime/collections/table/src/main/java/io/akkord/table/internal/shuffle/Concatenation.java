@@ -3,8 +3,7 @@ package io.akkord.table.internal.shuffle;
 import io.akkord.api.Blob;
 import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.internal.source.staging.PlainParquet;
-import io.akkord.table.internal.source.thrift.Struct;
-import io.akkord.table.internal.source.thrift.StructBuilder;
+import io.akkord.table.internal.source.thrift.Thrift;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.parquet.format.SchemaElement;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +75,7 @@ final class Concatenation implements Closeable {
 
     private static final class Output {
         private final ByteBuffer encodedSchema;
-        private final List<Struct> schema = new ArrayList<>();
+        private final List<SchemaElement> schema = new ArrayList<>();
         private final LeafWriter[] writers;
         private final PlainParquet parquet;
         private int rows;
@@ -84,7 +84,7 @@ final class Concatenation implements Closeable {
         Output(Path file, ByteBuffer encodedSchema) throws IOException {
             this.encodedSchema = encodedSchema;
             for (ByteBuffer in = encodedSchema.duplicate(); in.hasRemaining(); ) {
-                schema.add(new Struct(in));
+                schema.add(Thrift.read(new SchemaElement(), in));
             }
             this.writers = Leaf.allOf(schema).stream().map(LeafWriter::new).toArray(LeafWriter[]::new);
             this.parquet = new PlainParquet(file);
@@ -111,7 +111,7 @@ final class Concatenation implements Closeable {
 
         void finish() throws IOException {
             endGroup();
-            parquet.writeFooter(schema.stream().map(StructBuilder::copyOf).toList());
+            parquet.writeFooter(schema);
         }
     }
 }

@@ -1,10 +1,11 @@
 package io.akkord.table.internal.shuffle;
 
-import io.akkord.table.internal.source.thrift.Struct;
+import io.akkord.table.internal.source.thrift.Thrift;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import org.apache.parquet.format.PageHeader;
 
 /** Reads a range of a file in order, through a buffer of bounded size. Several windows may share a channel. */
 final class FileWindow {
@@ -51,13 +52,13 @@ final class FileWindow {
         return bytes.view();
     }
 
-    /** Reads a struct that fits into the buffer. It is valid until the next read. */
-    Struct struct() throws IOException {
+    /** Reads the header of a page, which fits into the buffer. */
+    PageHeader pageHeader() throws IOException {
         require((int) Math.min(remaining(), BUFFER_BYTES));
         ByteBuffer in = ByteBuffer.wrap(buffer, position, limit - position);
-        Struct struct = new Struct(in);
+        PageHeader header = Thrift.read(new PageHeader(), in);
         position = in.position();
-        return struct;
+        return header;
     }
 
     private void require(int length) throws IOException {

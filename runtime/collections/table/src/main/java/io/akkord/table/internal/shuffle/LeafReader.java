@@ -1,16 +1,12 @@
 package io.akkord.table.internal.shuffle;
 
-import io.akkord.table.internal.source.thrift.Struct;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.apache.parquet.format.Encoding;
+import org.apache.parquet.format.PageHeader;
 
 /** Turns a chunk of plain, uncompressed Parquet pages into the entries of {@link BucketRows}, one row at a time. */
 final class LeafReader {
-    private static final int PAGE_BYTES = 3;
-    private static final int DATA_PAGE_HEADER = 5;
-    private static final int NUM_VALUES = 1;
-    private static final int ENCODING = 2;
-    private static final int PLAIN = 0;
 
     private final Leaf leaf;
     private final FileWindow in;
@@ -97,12 +93,12 @@ final class LeafReader {
     }
 
     private void beginPage() throws IOException {
-        Struct header = in.struct();
+        PageHeader header = in.pageHeader();
         require(
-                header.has(DATA_PAGE_HEADER) && header.struct(DATA_PAGE_HEADER).i32(ENCODING) == PLAIN,
+                header.isSetData_page_header() && header.data_page_header.encoding == Encoding.PLAIN,
                 "is not in the plain encoding");
-        leftInPage = header.struct(DATA_PAGE_HEADER).i32(NUM_VALUES);
-        bytesAfterPage = in.remaining() - header.i32(PAGE_BYTES);
+        leftInPage = header.data_page_header.num_values;
+        bytesAfterPage = in.remaining() - header.compressed_page_size;
         repetitions = levels(leaf.maxRepetition());
         definitions = levels(leaf.maxDefinition());
         booleans = 1;

@@ -7,7 +7,7 @@ import com.sun.management.ThreadMXBean;
 import io.akkord.table.internal.source.csv.CsvSource;
 import io.akkord.table.internal.source.json.JsonSource;
 import io.akkord.table.internal.source.parquet.ParquetSource;
-import io.akkord.table.internal.source.thrift.StructBuilder;
+import io.akkord.table.internal.source.thrift.Thrift;
 import io.akkord.table.schema.TableException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,9 +18,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.SchemaElement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -70,12 +73,19 @@ class LimitsTest extends WithFiles {
 
     @Test
     void parquetThatIsNestedTenThousandDeepOrIsTooWideIsRefusedFromTheFooter() throws Exception {
-        List<StructBuilder> wide = IntStream.rangeClosed(0, 200_000)
+        List<SchemaElement> wide = IntStream.rangeClosed(0, 200_000)
                 .mapToObj(i -> element(i == 0 ? 200_000 : 0))
                 .toList();
 
         assertRefused(parquet(Collections.nCopies(10_000, element(1))), "a.parquet", "64 deep");
         assertRefused(parquet(wide), "a.parquet", "more than 10000 columns");
+    }
+
+    @Test
+    void aFooterThatClaimsAHugeListOrNestsWithoutEndIsDamaged() throws Exception {
+        // The schema as a list of two billion structs, and an unknown field with a struct in each struct.
+        assertRefused(parquet(HexFormat.of().parseHex("29fcffffffff07")), "a.parquet", "is damaged");
+        assertRefused(parquet(HexFormat.of().parseHex("fc".repeat(200_000))), "a.parquet", "is damaged");
     }
 
     private static String wide(String form) {
@@ -94,13 +104,17 @@ class LimitsTest extends WithFiles {
         }
     }
 
-    private static StructBuilder element(int children) {
-        return new StructBuilder().text(4, "a").i32(5, children);
+    private static SchemaElement element(int children) {
+        return new SchemaElement("a").setNum_children(children);
     }
 
-    private TableSource parquet(List<StructBuilder> schema) throws IOException {
+    private TableSource parquet(List<SchemaElement> schema) throws IOException {
+        return parquet(Thrift.toBytes(new FileMetaData(1, schema, 0, List.of())));
+    }
+
+    private TableSource parquet(byte[] footer) throws IOException {
         byte[] magic = "PAR1".getBytes(StandardCharsets.UTF_8);
-        byte[] footer = new StructBuilder().i32(1, 1).structs(2, schema).toBytes();
+
         ByteBuffer file = ByteBuffer.allocate(footer.length + 12).order(ByteOrder.LITTLE_ENDIAN);
         file.put(magic).put(footer).putInt(footer.length).put(magic);
         return new ParquetSource(write("a.parquet", file.array()).toString());

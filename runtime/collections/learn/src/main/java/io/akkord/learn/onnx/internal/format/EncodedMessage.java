@@ -2,23 +2,19 @@ package io.akkord.learn.onnx.internal.format;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
-import java.io.IOException;
-import java.util.Optional;
 import io.akkord.learn.data.LearnException;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Spliterator;
-import java.util.Spliterators;
-import java.util.function.Consumer;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** A message of Protocol Buffers that is read where it lies, so that large weights are not copied. Immutable. */
 record EncodedMessage(byte[] bytes, int from, int to) {
@@ -36,30 +32,33 @@ record EncodedMessage(byte[] bytes, int from, int to) {
     }
 
     Stream<Field> fields() {
-CodedInputStream in = input();
-return Stream.iterate(next(in), Optional::isPresent, _ -> next(in)).map(Optional::orElseThrow);
-}
+        CodedInputStream in = input();
+        return Stream.iterate(next(in), Optional::isPresent, _ -> next(in)).map(Optional::orElseThrow);
+    }
 
-private Optional<Field> next(CodedInputStream in) {
-try {
-if (in.isAtEnd()) { return Optional.empty(); }
-int start = position(in);
-int tag = in.readTag();
-int type = WireFormat.getTagWireType(tag);
-int length = type == WireFormat.WIRETYPE_LENGTH_DELIMITED ? in.readRawVarint32() : 0;
-int first = position(in);
-switch (type) {
-case WireFormat.WIRETYPE_LENGTH_DELIMITED -> in.skipRawBytes(length);
-case WireFormat.WIRETYPE_START_GROUP, WireFormat.WIRETYPE_END_GROUP -> throw damaged();
-default -> in.skipField(tag);
-}
-return Optional.of(new Field(WireFormat.getTagFieldNumber(tag), type, start, new EncodedMessage(bytes, first, position(in))));
-} catch (IOException _) {
-throw damaged();
-}
-}
+    private Optional<Field> next(CodedInputStream in) {
+        try {
+            if (in.isAtEnd()) {
+                return Optional.empty();
+            }
+            int start = position(in);
+            int tag = in.readTag();
+            int type = WireFormat.getTagWireType(tag);
+            int length = type == WireFormat.WIRETYPE_LENGTH_DELIMITED ? in.readRawVarint32() : 0;
+            int first = position(in);
+            switch (type) {
+                case WireFormat.WIRETYPE_LENGTH_DELIMITED -> in.skipRawBytes(length);
+                case WireFormat.WIRETYPE_START_GROUP, WireFormat.WIRETYPE_END_GROUP -> throw damaged();
+                default -> in.skipField(tag);
+            }
+            return Optional.of(new Field(
+                    WireFormat.getTagFieldNumber(tag), type, start, new EncodedMessage(bytes, first, position(in))));
+        } catch (IOException _) {
+            throw damaged();
+        }
+    }
 
-/** Returns the content of each field of this number. */
+    /** Returns the content of each field of this number. */
     Stream<EncodedMessage> all(int number) {
         return fields().filter(field -> field.number == number).map(Field::content);
     }
@@ -81,9 +80,13 @@ throw damaged();
     LongStream varints() {
         LongStream.Builder values = LongStream.builder();
         try {
-for (CodedInputStream in = input(); !in.isAtEnd(); ) { values.add(in.readInt64()); }
-} catch (IOException _) { throw damaged(); }
-return values.build();
+            for (CodedInputStream in = input(); !in.isAtEnd(); ) {
+                values.add(in.readInt64());
+            }
+        } catch (IOException _) {
+            throw damaged();
+        }
+        return values.build();
     }
 
     /** Reads the content as integers of 4 or 8 bytes each. */
@@ -121,11 +124,15 @@ return values.build();
         return ByteBuffer.wrap(bytes, from, to - from).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    private CodedInputStream input() { return CodedInputStream.newInstance(bytes, from, to - from); }
+    private CodedInputStream input() {
+        return CodedInputStream.newInstance(bytes, from, to - from);
+    }
 
-private int position(CodedInputStream in) { return from + in.getTotalBytesRead(); }
+    private int position(CodedInputStream in) {
+        return from + in.getTotalBytesRead();
+    }
 
-static LearnException damaged() {
+    static LearnException damaged() {
         return new LearnException("the model is not an ONNX file, or is truncated; export or copy it again");
     }
 }

@@ -1,24 +1,28 @@
 package io.akkord.learn.onnx.internal.format;
 
 import com.google.protobuf.CodedOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import io.akkord.api.internal.UnicodeText;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.stream.LongStream;
 
 /** A message of Protocol Buffers that is being written. For one thread. */
 final class Message {
     private static final int BUFFER_BYTES = 64;
 
-private interface Write { void to(CodedOutputStream out) throws IOException; }
+    private interface Write {
+        void to(CodedOutputStream out) throws IOException;
+    }
 
-private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-private final CodedOutputStream coded = CodedOutputStream.newInstance(bytes, BUFFER_BYTES);
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private final CodedOutputStream coded = CodedOutputStream.newInstance(bytes, BUFFER_BYTES);
 
-Message number(int field, long value) { return write(out -> out.writeInt64(field, value)); }
+    Message number(int field, long value) {
+        return write(out -> out.writeInt64(field, value));
+    }
 
-Message numbers(int field, long... values) {
+    Message numbers(int field, long... values) {
         LongStream.of(values).forEach(value -> number(field, value));
         return this;
     }
@@ -31,7 +35,9 @@ Message numbers(int field, long... values) {
         return bytes(field, value.toBytes());
     }
 
-Message message(int field, EncodedMessage value) { return write(out -> out.writeByteArray(field, value.bytes(), value.from(), value.to() - value.from())); }
+    Message message(int field, EncodedMessage value) {
+        return write(out -> out.writeByteArray(field, value.bytes(), value.from(), value.to() - value.from()));
+    }
 
     Message bytes(int field, byte[] value) {
         return message(field, EncodedMessage.of(value));
@@ -48,10 +54,15 @@ Message message(int field, EncodedMessage value) { return write(out -> out.write
 
     byte[] toBytes() {
         write(CodedOutputStream::flush);
-return bytes.toByteArray();
+        return bytes.toByteArray();
     }
 
-private Message write(Write write) {
-try { write.to(coded); return this; } catch (IOException e) { throw new UncheckedIOException(e); }
-}
+    private Message write(Write write) {
+        try {
+            write.to(coded);
+            return this;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 }

@@ -31,9 +31,10 @@ final class ArrowSchema {
     }
 
     /** Returns nothing if the schema does not describe a file with so many leaves, as after a tool has rewritten the file. */
-    static Map<Integer, Integer> durationScales(ByteBuffer base64, int leaves) {
+    static Map<Integer, Integer> durationScales(String base64, int leaves) {
         try {
-            ArrowSchema schema = new ArrowSchema(Base64.getDecoder().decode(base64));
+            ArrowSchema schema =
+                    new ArrowSchema(ByteBuffer.wrap(Base64.getDecoder().decode(base64)));
             int message = schema.follow(schema.bytes.getInt(0) == -1 ? 8 : 4);
             schema.visit(schema.slot(schema.follow(schema.slot(message, HEADER)), FIELDS), 0);
             return schema.leaves == leaves ? schema.scales : Map.of();

@@ -1,23 +1,17 @@
 package io.akkord.table.internal.source.parquet;
 
-import io.akkord.table.internal.source.thrift.Struct;
-import io.akkord.table.internal.source.thrift.StructBuilder;
+import io.akkord.table.internal.source.thrift.Thrift;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import org.apache.parquet.format.DataPageHeaderV2;
+import org.apache.parquet.format.PageHeader;
 import org.brotli.dec.BrotliInputStream;
 
 /** Decompresses the pages of a chunk in Java, because a crafted file can corrupt memory in the engine's own decoder of Brotli. */
 final class BrotliPages {
-    private static final int UNCOMPRESSED_SIZE = 2;
-    private static final int COMPRESSED_SIZE = 3;
-    private static final int CRC = 4;
-    private static final int HEADER_V2 = 8;
-    private static final int DEFINITION_BYTES = 5;
-    private static final int REPETITION_BYTES = 6;
-    private static final int IS_COMPRESSED = 7;
     private static final int BLOCK_BYTES = 64 << 10;
 
     private BrotliPages() {}
@@ -25,26 +19,25 @@ final class BrotliPages {
     static void decompress(byte[] pages, OutputStream out) throws IOException {
         ByteBuffer chunk = ByteBuffer.wrap(pages);
         while (chunk.hasRemaining()) {
-            Struct header = new Struct(chunk);
-            int size = header.i32(COMPRESSED_SIZE);
+            PageHeader header = Thrift.read(new PageHeader(), chunk);
+            int size = header.compressed_page_size;
             int plain = 0;
-            if (header.has(HEADER_V2)) {
-                Struct second = header.struct(HEADER_V2);
-                plain = second.isFalse(IS_COMPRESSED)
-                        ? size
-                        : second.i32(DEFINITION_BYTES) + second.i32(REPETITION_BYTES);
+            if (header.isSetData_page_header_v2()) {
+                DataPageHeaderV2 second = header.data_page_header_v2;
+                plain = second.is_compressed
+                        ? second.definition_levels_byte_length + second.repetition_levels_byte_length
+                        : size;
             }
-            if (plain < 0 || plain > size || size > chunk.remaining() || plain > header.i32(UNCOMPRESSED_SIZE)) {
+            if (plain < 0 || plain > size || size > chunk.remaining() || plain > header.uncompressed_page_size) {
                 throw new IllegalArgumentException("a page does not fit into its chunk");
             }
-            out.write(StructBuilder.copyOf(header, COMPRESSED_SIZE, CRC)
-                    .i32(COMPRESSED_SIZE, header.i32(UNCOMPRESSED_SIZE))
-                    .toBytes());
+            header.unsetCrc();
+            out.write(Thrift.toBytes(header.setCompressed_page_size(header.uncompressed_page_size)));
             out.write(pages, chunk.position(), plain);
-            if (plain < header.i32(UNCOMPRESSED_SIZE)) {
+            if (plain < header.uncompressed_page_size) {
                 copy(
                         new ByteArrayInputStream(pages, chunk.position() + plain, size - plain),
-                        header.i32(UNCOMPRESSED_SIZE) - plain,
+                        header.uncompressed_page_size - plain,
                         out);
             }
             chunk.position(chunk.position() + size);

@@ -1,21 +1,16 @@
 package io.akkord.table.internal.source.parquet;
 
-import io.akkord.table.internal.source.thrift.Struct;
+import java.nio.ByteBuffer;
 import java.util.Optional;
+import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.Statistics;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates from the footer how many bytes the values of a column chunk take without a dictionary, run lengths or
- * deltas. The numbers of fields and types are those of the format's {@code parquet.thrift}.
+ * deltas.
  */
 final class DecodedSize {
-    private static final int TYPE = 1;
-    private static final int NUM_VALUES = 5;
-    private static final int SIZE_STATISTICS = 16;
-    private static final int UNENCODED_BYTES = 1;
-    private static final int NULL_COUNT = 3;
-    private static final int DISTINCT_COUNT = 4;
-    private static final int MAX_VALUE = 5;
-    private static final int MIN_VALUE = 6;
 
     /** By the number of the physical type, from BOOLEAN to DOUBLE. The further types are arrays of bytes. */
     private static final int[] WIDTHS = {1, 4, 8, 12, 4, 8};
@@ -25,13 +20,13 @@ final class DecodedSize {
 
     private DecodedSize() {}
 
-    static long of(Struct chunk, Optional<Struct> statistics, long encodedBytes, boolean hasDictionary) {
-        int type = chunk.i32(TYPE);
-        double values = (double) (chunk.i64(NUM_VALUES)
-                - statistics.map(known -> known.i64(NULL_COUNT)).orElse(0L));
-        long stated = chunk.has(SIZE_STATISTICS) ? chunk.struct(SIZE_STATISTICS).i64(UNENCODED_BYTES) : 0;
+    static long of(ColumnMetaData chunk, Optional<Statistics> statistics, long encodedBytes, boolean hasDictionary) {
+        int type = chunk.type.getValue();
+        double values = (double)
+                (chunk.num_values - statistics.map(known -> known.null_count).orElse(0L));
+        long stated = chunk.isSetSize_statistics() ? chunk.size_statistics.unencoded_byte_array_data_bytes : 0;
         double bytes = (double) stated;
-        if (type >= 0 && type < WIDTHS.length) {
+        if (type < WIDTHS.length) {
             bytes = values * WIDTHS[type];
         } else if (stated == 0 && hasDictionary && statistics.isPresent()) {
             bytes = values * entryBytes(statistics.get(), values, encodedBytes);
@@ -40,18 +35,18 @@ final class DecodedSize {
     }
 
     /** The bounds are two entries of the dictionary, but may be truncated. What the indexes leave of the chunk is all entries. */
-    private static double entryBytes(Struct statistics, double values, long encodedBytes) {
-        double ofBounds = (length(statistics, MIN_VALUE) + length(statistics, MAX_VALUE)) / 2.0;
-        long entries = statistics.i64(DISTINCT_COUNT);
+    private static double entryBytes(Statistics statistics, double values, long encodedBytes) {
+        double ofBounds = (length(statistics.min_value) + length(statistics.max_value)) / 2.0;
+        long entries = statistics.distinct_count;
         // Two further bits for each value and null allow for levels and the headers of runs.
-        double indexBits = (values + (double) statistics.i64(NULL_COUNT)) * 2
+        double indexBits = (values + (double) statistics.null_count) * 2
                 + values * (Long.SIZE - Long.numberOfLeadingZeros(entries));
         return entries <= 0
                 ? ofBounds
                 : Math.max(ofBounds, ((double) encodedBytes - indexBits / Byte.SIZE) / (double) entries);
     }
 
-    private static int length(Struct statistics, int field) {
-        return statistics.has(field) ? statistics.binary(field).remaining() : 0;
+    private static int length(@Nullable ByteBuffer bound) {
+        return bound == null ? 0 : bound.remaining();
     }
 }

@@ -3,41 +3,35 @@ package io.akkord.table.internal.source.parquet;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.internal.source.file.FileSet;
-import io.akkord.table.internal.source.thrift.Struct;
-import io.akkord.table.internal.source.thrift.StructBuilder;
+import io.akkord.table.internal.source.thrift.Thrift;
 import io.akkord.table.schema.TableException;
 import java.io.IOException;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.KeyValue;
+import org.apache.parquet.format.SchemaElement;
 
 /**
  * What a Parquet file says about itself. It is read here before native code sees the file, so that what could end a worker is
- * refused. The numbers of fields are those of the format's {@code parquet.thrift}.
+ * refused.
  *
  * @param tail the last bytes of the file, which may begin before the footer
+ * @param metadata without its rows
  */
-record Footer(ByteBuffer tail, Struct metadata, SchemaNode root, List<RowGroup> rowGroups) {
+record Footer(ByteBuffer tail, FileMetaData metadata, SchemaNode root, List<RowGroup> rowGroups) {
     private static final int MAX_BYTES = 64 << 20;
     private static final int LIKELY_BYTES = 32 << 10;
     private static final int TRAILER_BYTES = 8;
-
-    private static final int SCHEMA = 2;
-    private static final int ROW_GROUPS = 4;
-    private static final int KEY_VALUE_METADATA = 5;
-    private static final int TOTAL_BYTE_SIZE = 2;
-    private static final int COLUMNS = 1;
-    private static final int NUM_ROWS = 3;
 
     /** A task seldom needs all columns, so a partition may decode to so many times its nominal size. */
     private static final int MOST_EXPANSION = 3;
@@ -58,11 +52,8 @@ record Footer(ByteBuffer tail, Struct metadata, SchemaNode root, List<RowGroup> 
             return firstRow + rows;
         }
 
-        StructBuilder inCopy(List<StructBuilder> copied) {
-            return new StructBuilder()
-                    .structs(COLUMNS, copied)
-                    .i64(TOTAL_BYTE_SIZE, bytes())
-                    .i64(NUM_ROWS, rows);
+        org.apache.parquet.format.RowGroup inCopy(List<org.apache.parquet.format.ColumnChunk> copied) {
+            return new org.apache.parquet.format.RowGroup(copied, bytes(), rows);
         }
     }
 
@@ -86,32 +77,32 @@ record Footer(ByteBuffer tail, Struct metadata, SchemaNode root, List<RowGroup> 
 
     /** Files for which this is equal have the same columns. */
     List<Object> schemaKey() {
-        return List.of(metadata.encoded(SCHEMA), durationScales());
+        return List.of(metadata.schema, durationScales());
     }
 
     /** Returns all that the engine derives the columns from, which is the footer without its rows. */
     String withoutRows() {
-        return new String(StructBuilder.copyOf(metadata, NUM_ROWS, ROW_GROUPS).toBytes(), StandardCharsets.ISO_8859_1);
+        return new String(Thrift.toBytes(metadata), StandardCharsets.ISO_8859_1);
     }
 
     /** By the numbers of the leaves that are durations, the decimal places of a second that they count. */
     Map<Integer, Integer> durationScales() {
         return keyValues()
-                .filter(entry -> entry.has(2) && entry.text(1).equals("ARROW:schema"))
+                .filter(entry -> entry.isSetValue() && entry.key.equals("ARROW:schema"))
                 .findFirst()
-                .map(entry -> ArrowSchema.durationScales(
-                        entry.binary(2), root.leaves().size()))
+                .map(entry ->
+                        ArrowSchema.durationScales(entry.value, root.leaves().size()))
                 .orElse(Map.of());
     }
 
     /** Spark is the usual writer of INT96 timestamps, and its own have only microseconds. */
     boolean mayHaveInt96Nanoseconds() {
         return root.flattened().anyMatch(SchemaNode::isInt96)
-                && keyValues().noneMatch(entry -> entry.text(1).startsWith("org.apache.spark."));
+                && keyValues().noneMatch(entry -> entry.key.startsWith("org.apache.spark."));
     }
 
-    private Stream<Struct> keyValues() {
-        return metadata.has(KEY_VALUE_METADATA) ? metadata.structs(KEY_VALUE_METADATA) : Stream.empty();
+    private Stream<KeyValue> keyValues() {
+        return metadata.isSetKey_value_metadata() ? metadata.key_value_metadata.stream() : Stream.empty();
     }
 
     /** Returns the stretches of adjacent row groups that are wanted. */
@@ -128,27 +119,35 @@ record Footer(ByteBuffer tail, Struct metadata, SchemaNode root, List<RowGroup> 
         return runs;
     }
 
-    byte[] inCopy(List<StructBuilder> schema, List<StructBuilder> groups, long rows) {
-        return StructBuilder.copyOf(metadata, SCHEMA, NUM_ROWS, ROW_GROUPS)
-                .structs(SCHEMA, schema)
-                .i64(NUM_ROWS, rows)
-                .structs(ROW_GROUPS, groups)
-                .toBytes();
+    byte[] inCopy(List<SchemaElement> schema, List<org.apache.parquet.format.RowGroup> groups, long rows) {
+        return Thrift.toBytes(
+                metadata.deepCopy().setSchema(schema).setNum_rows(rows).setRow_groups(groups));
     }
 
     static Footer read(Storage storage, StoredFile file) throws IOException {
         try {
             ByteBuffer tail = tail(storage, file);
             int bytes = tail.getInt(tail.limit() - TRAILER_BYTES) + TRAILER_BYTES;
-            Struct metadata = new Struct(tail.slice(tail.limit() - bytes, bytes));
-            SchemaNode root = SchemaNode.read(metadata.structs(SCHEMA).iterator());
-            return new Footer(
-                    tail, metadata, root, rowGroups(metadata, root.leaves().size(), file.size() - bytes));
-        } catch (IllegalArgumentException | BufferUnderflowException | NoSuchElementException e) {
+            FileMetaData metadata = Thrift.read(new FileMetaData(), tail.slice(tail.limit() - bytes, bytes));
+            dropUnknownUnions(metadata);
+            SchemaNode root = SchemaNode.read(metadata.schema.iterator());
+            List<RowGroup> groups = rowGroups(metadata, root.leaves().size(), file.size() - bytes);
+            return new Footer(tail, metadata.setNum_rows(0).setRow_groups(List.of()), root, groups);
+        } catch (IllegalArgumentException | NoSuchElementException e) {
             throw new TableException(
                     FileSet.shown(file) + " is damaged: its footer does not describe it; copy or write it again", e);
         } catch (TableException e) {
             throw new TableException(FileSet.shown(file) + " " + e.getMessage());
+        }
+    }
+
+    /** A logical type or an order from a later version of the format is read as an empty union, which could not be written to a copy. */
+    private static void dropUnknownUnions(FileMetaData metadata) {
+        metadata.schema.stream()
+                .filter(element -> element.isSetLogicalType() && !element.logicalType.isSet())
+                .forEach(SchemaElement::unsetLogicalType);
+        if (metadata.isSetColumn_orders() && !metadata.column_orders.stream().allMatch(order -> order.isSet())) {
+            metadata.unsetColumn_orders();
         }
     }
 
@@ -182,15 +181,13 @@ record Footer(ByteBuffer tail, Struct metadata, SchemaNode root, List<RowGroup> 
                 .order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    private static List<RowGroup> rowGroups(Struct metadata, int leaves, long footerStart) {
+    private static List<RowGroup> rowGroups(FileMetaData metadata, int leaves, long footerStart) {
         List<RowGroup> groups = new ArrayList<>();
         long firstRow = 0;
-        for (Iterator<Struct> all = metadata.structs(ROW_GROUPS).iterator(); all.hasNext(); ) {
-            Struct group = all.next();
-            long rows = group.i64(NUM_ROWS);
-            List<ColumnChunk> chunks = group.structs(COLUMNS)
-                    .limit(leaves + 1L)
-                    .map(ColumnChunk::of)
+        for (var group : metadata.row_groups) {
+            long rows = group.num_rows;
+            List<ColumnChunk> chunks = group.columns.stream()
+                    .map(chunk -> ColumnChunk.of(chunk.meta_data))
                     .toList();
             if (rows < 0
                     || chunks.size() != leaves

@@ -5,7 +5,6 @@ import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.store.Concurrently;
 import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.internal.source.file.FileSet;
-import io.akkord.table.internal.source.thrift.StructBuilder;
 import io.akkord.table.schema.TableException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.parquet.format.RowGroup;
 
 /**
  * Gives DuckDB a path for a file: its own, or that of a sparse copy. A copy has only the chunks that will be read, and a footer with only
@@ -112,9 +112,9 @@ final class LocalParquet {
     private static void finish(Path path, Excerpt excerpt) throws IOException {
         try (FileChannel copy = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             copy.position(excerpt.groups.isEmpty() ? MAGIC.length : excerpt.file.size());
-            List<StructBuilder> groups = new ArrayList<>();
+            List<RowGroup> groups = new ArrayList<>();
             for (Footer.RowGroup group : excerpt.groups) {
-                List<StructBuilder> chunks = new ArrayList<>();
+                List<org.apache.parquet.format.ColumnChunk> chunks = new ArrayList<>();
                 for (ColumnChunk chunk : group.chunks()) {
                     int leaf = chunks.size();
                     chunks.add(chunk.inCopy(

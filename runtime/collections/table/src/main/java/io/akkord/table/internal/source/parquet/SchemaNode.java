@@ -1,8 +1,6 @@
 package io.akkord.table.internal.source.parquet;
 
 import io.akkord.table.internal.source.file.ColumnNames;
-import io.akkord.table.internal.source.thrift.Struct;
-import io.akkord.table.internal.source.thrift.StructBuilder;
 import io.akkord.table.schema.TableException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -10,35 +8,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.parquet.format.ConvertedType;
+import org.apache.parquet.format.FieldRepetitionType;
+import org.apache.parquet.format.SchemaElement;
+import org.apache.parquet.format.Type;
 
 /**
- * An element of the schema in a Parquet footer. The numbers of fields are those of the format's {@code parquet.thrift}.
+ * An element of the schema in a Parquet footer.
  *
  * @param leaf the number of its first leaf, which is also that of the leaf's chunk in each row group
  */
-record SchemaNode(Struct element, int leaf, List<SchemaNode> children) {
+record SchemaNode(SchemaElement element, int leaf, List<SchemaNode> children) {
 
-    private static final int TYPE = 1;
-    private static final int REPETITION = 3;
-    private static final int NAME = 4;
-    private static final int NUM_CHILDREN = 5;
-    private static final int CONVERTED_TYPE = 6;
-    private static final int SCALE = 7;
-    private static final int PRECISION = 8;
-    private static final int FIELD_ID = 9;
-    private static final int LOGICAL_TYPE = 10;
-    private static final int INT96 = 3;
-    private static final int REPEATED = 2;
-    private static final int DECIMAL = 5;
-    private static final int TIMESTAMP = 8;
-    private static final int TIMESTAMP_MILLIS = 9;
-    private static final int TIMESTAMP_MICROS = 10;
-
-    static SchemaNode read(Iterator<Struct> elements) {
+    static SchemaNode read(Iterator<SchemaElement> elements) {
         return read(elements, 0, 0);
     }
 
-    private static SchemaNode read(Iterator<Struct> elements, int leaf, int depth) {
+    private static SchemaNode read(Iterator<SchemaElement> elements, int leaf, int depth) {
         // A list takes two levels.
         if (depth > 2 * ColumnNames.MAX_DEPTH + 1) {
             throw new TableException(
@@ -47,10 +33,10 @@ record SchemaNode(Struct element, int leaf, List<SchemaNode> children) {
         if (leaf == ColumnNames.LIMIT) {
             throw new TableException("has " + ColumnNames.TOO_MANY);
         }
-        Struct element = elements.next();
+        SchemaElement element = elements.next();
         List<SchemaNode> children = new ArrayList<>();
         int next = leaf;
-        for (int left = element.i32(NUM_CHILDREN); left > 0; left--) {
+        for (int left = element.num_children; left > 0; left--) {
             SchemaNode child = read(elements, next, depth + 1);
             children.add(child);
             next = child.endLeaf();
@@ -72,20 +58,17 @@ record SchemaNode(Struct element, int leaf, List<SchemaNode> children) {
     }
 
     String name() {
-        return element.text(NAME);
+        return element.name;
     }
 
     int id() {
-        return element.has(FIELD_ID) ? element.i32(FIELD_ID) : TableField.NO_ID;
-    }
-
-    int physicalType() {
-        return element.i32(TYPE);
+        return element.isSetField_id() ? element.field_id : TableField.NO_ID;
     }
 
     /** Returns the element of this list, by the format's rules for the older layouts. */
     SchemaNode listElement() {
-        if (children.size() != 1 || (element.i32(REPETITION) == REPEATED && !element.has(CONVERTED_TYPE))) {
+        if (children.size() != 1
+                || (element.repetition_type == FieldRepetitionType.REPEATED && !element.isSetConverted_type())) {
             return this;
         }
         SchemaNode repeated = children.get(0);
@@ -98,35 +81,44 @@ record SchemaNode(Struct element, int leaf, List<SchemaNode> children) {
 
     /** Returns the decimal places of a second that this timestamp counts. */
     Optional<Integer> timestampScale() {
-        if (element.has(LOGICAL_TYPE) && element.struct(LOGICAL_TYPE).has(TIMESTAMP)) {
-            Struct unit = element.struct(LOGICAL_TYPE).struct(TIMESTAMP).struct(2);
-            return Stream.of(1, 2, 3).filter(unit::has).map(field -> 3 * field).findFirst();
+        if (element.isSetLogicalType() && element.logicalType.isSetTIMESTAMP()) {
+            return Optional.ofNullable(element.logicalType.getTIMESTAMP().unit.getSetField())
+                    .map(unit -> switch (unit) {
+                        case MILLIS -> 3;
+                        case MICROS -> 6;
+                        case NANOS -> 9;
+                    });
         }
-        return Optional.ofNullable(
-                Map.of(TIMESTAMP_MILLIS, 3, TIMESTAMP_MICROS, 6).get(element.i32(CONVERTED_TYPE)));
+        return Optional.ofNullable(element.converted_type)
+                .map(Map.of(ConvertedType.TIMESTAMP_MILLIS, 3, ConvertedType.TIMESTAMP_MICROS, 6)::get);
     }
 
     boolean isInt96() {
-        return children.isEmpty() && physicalType() == INT96;
+        return children.isEmpty() && element.type == Type.INT96;
     }
 
     /** The engine would read such a decimal as a double. */
     boolean isWideDecimal() {
-        return element.i32(CONVERTED_TYPE) == DECIMAL && precision() > WideDecimals.MAX_PRECISION;
+        return element.converted_type == ConvertedType.DECIMAL && precision() > WideDecimals.MAX_PRECISION;
     }
 
     int precision() {
-        return element.i32(PRECISION);
+        return element.precision;
     }
 
     int scale() {
-        return element.i32(SCALE);
+        return element.scale;
     }
 
     /** Describes it for the footer of a copy, in which a decimal may be declared as plain bytes. */
-    StructBuilder inCopy(boolean asBytes) {
-        return asBytes
-                ? StructBuilder.copyOf(element, CONVERTED_TYPE, SCALE, PRECISION, LOGICAL_TYPE)
-                : StructBuilder.copyOf(element);
+    SchemaElement inCopy(boolean asBytes) {
+        SchemaElement copy = element.deepCopy();
+        if (asBytes) {
+            copy.unsetConverted_type();
+            copy.unsetScale();
+            copy.unsetPrecision();
+            copy.unsetLogicalType();
+        }
+        return copy;
     }
 }

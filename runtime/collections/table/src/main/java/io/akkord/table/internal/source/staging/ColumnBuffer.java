@@ -1,9 +1,7 @@
 package io.akkord.table.internal.source.staging;
 
-import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.internal.UnicodeText;
-import io.akkord.table.internal.source.thrift.StructBuilder;
-import java.io.ByteArrayOutputStream;
+import io.akkord.api.internal.bytes.PackedWriter;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -89,14 +87,16 @@ public final class ColumnBuffer {
     /** Which rows have a value: after the length, one run of ones, or else a bit for each. */
     ByteBuffer definitionLevels() {
         PackedWriter levels = new PackedWriter().fixedInt(0);
-if (nulls.isEmpty()) {
-levels.unsigned(2L * count).oneByte(1);
-} else {
-byte[] bits = Arrays.copyOf(nulls.toByteArray(), (count + 7) / 8);
-levels.unsigned(2L * bits.length + 1);
-for (byte eight : bits) { levels.oneByte(~eight); }
-}
-return ByteBuffer.wrap(levels.toBytes())
+        if (nulls.isEmpty()) {
+            levels.unsigned(2L * count).oneByte(1);
+        } else {
+            byte[] bits = Arrays.copyOf(nulls.toByteArray(), (count + 7) / 8);
+            levels.unsigned(2L * bits.length + 1);
+            for (byte eight : bits) {
+                levels.oneByte(~eight);
+            }
+        }
+        return ByteBuffer.wrap(levels.toBytes())
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(0, levels.size() - Integer.BYTES);
     }

@@ -1,30 +1,33 @@
 package io.akkord.table.internal.source.staging;
 
 import io.akkord.table.internal.engine.Sql;
+import org.apache.parquet.format.ConvertedType;
+import org.apache.parquet.format.Type;
+import org.jspecify.annotations.Nullable;
 
-/** How the values of a column are staged, with Parquet's numbers for the physical and the converted type. */
+/** How the values of a column are staged, with Parquet's physical and converted type. */
 public enum Encoding {
     /** Whole numbers, and 0 or 1 for booleans. */
-    LONG(2, -1),
-    DOUBLE(5, -1),
+    LONG(Type.INT64, null),
+    DOUBLE(Type.DOUBLE, null),
     /** Days since 1970, as an int. */
-    DATE(1, 6),
+    DATE(Type.INT32, ConvertedType.DATE),
     /** Microseconds since midnight. */
-    TIME(2, 8),
+    TIME(Type.INT64, ConvertedType.TIME_MICROS),
     /** Microseconds since 1970. */
-    TIMESTAMP(2, 10),
+    TIMESTAMP(Type.INT64, ConvertedType.TIMESTAMP_MICROS),
     /** Microseconds since 1970 in UTC. */
-    INSTANT(2, -1),
+    INSTANT(Type.INT64, null),
     /** UTF-8 that a cast turns into the column's type without loss. */
-    TEXT(6, 0),
+    TEXT(Type.BYTE_ARRAY, ConvertedType.UTF8),
     /** JSON that is known to fit the column's nested type. */
-    NESTED(6, 0),
-    BYTES(6, -1);
+    NESTED(Type.BYTE_ARRAY, ConvertedType.UTF8),
+    BYTES(Type.BYTE_ARRAY, null);
 
-    final int physical;
-    final int converted;
+    final Type physical;
+    final @Nullable ConvertedType converted;
 
-    Encoding(int physical, int converted) {
+    Encoding(Type physical, @Nullable ConvertedType converted) {
         this.physical = physical;
         this.converted = converted;
     }

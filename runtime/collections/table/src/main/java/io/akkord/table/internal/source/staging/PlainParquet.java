@@ -1,6 +1,9 @@
 package io.akkord.table.internal.source.staging;
 
-import io.akkord.table.internal.source.thrift.StructBuilder;
+import static org.apache.parquet.format.Encoding.PLAIN;
+import static org.apache.parquet.format.Encoding.RLE;
+
+import io.akkord.table.internal.source.thrift.Thrift;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,19 +17,24 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.parquet.format.ColumnChunk;
+import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.CompressionCodec;
+import org.apache.parquet.format.DataPageHeader;
+import org.apache.parquet.format.FieldRepetitionType;
+import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.PageHeader;
+import org.apache.parquet.format.PageType;
+import org.apache.parquet.format.RowGroup;
+import org.apache.parquet.format.SchemaElement;
+import org.apache.parquet.format.Type;
 
 /**
- * Writes the simplest Parquet there is: one uncompressed page a chunk. The numbers
- * of fields are those of the format's {@code parquet.thrift}.
+ * Writes the simplest Parquet there is: one uncompressed page a chunk.
  */
 public final class PlainParquet implements Closeable {
     private static final byte[] MAGIC = "PAR1".getBytes(StandardCharsets.US_ASCII);
     private static final int VERSION = 1;
-    private static final int DATA_PAGE = 0;
-    private static final int PLAIN = 0;
-    private static final int RLE = 3;
-    private static final int UNCOMPRESSED = 0;
-    private static final int OPTIONAL = 1;
 
     /**
      * The only page of a chunk.
@@ -34,10 +42,10 @@ public final class PlainParquet implements Closeable {
      * @param entries the number of its values, including nulls
      * @param content its levels, and then its values in the plain encoding
      */
-    public record Page(String column, int physicalType, int entries, List<ByteBuffer> content) {}
+    public record Page(String column, Type physicalType, int entries, List<ByteBuffer> content) {}
 
     private final FileChannel out;
-    private final List<StructBuilder> rowGroups = new ArrayList<>();
+    private final List<RowGroup> rowGroups = new ArrayList<>();
     private long rows;
 
     public PlainParquet(Path file) throws IOException {
@@ -46,39 +54,30 @@ public final class PlainParquet implements Closeable {
 
     public void writeRowGroup(List<Page> pages, int count) throws IOException {
         long start = out.position();
-        List<StructBuilder> chunks = new ArrayList<>();
+        List<ColumnChunk> chunks = new ArrayList<>();
         for (Page page : pages) {
             chunks.add(writeChunk(page));
         }
-        rowGroups.add(new StructBuilder()
-                .structs(1, chunks)
-                .i64(2, out.position() - start)
-                .i64(3, count));
+        rowGroups.add(new RowGroup(chunks, out.position() - start, count));
         rows += count;
     }
 
     /** Returns the schema of flat columns {@code s0}, {@code s1} and so on. */
-    static List<StructBuilder> flatSchema(List<Encoding> encodings) {
-        List<StructBuilder> schema =
-                new ArrayList<>(List.of(new StructBuilder().text(4, "staged").i32(5, encodings.size())));
+    static List<SchemaElement> flatSchema(List<Encoding> encodings) {
+        List<SchemaElement> schema =
+                new ArrayList<>(List.of(new SchemaElement("staged").setNum_children(encodings.size())));
         for (int i = 0; i < encodings.size(); i++) {
             Encoding encoding = encodings.get(i);
-            StructBuilder element = new StructBuilder()
-                    .i32(1, encoding.physical)
-                    .i32(3, OPTIONAL)
-                    .text(4, "s" + i);
-            schema.add(encoding.converted < 0 ? element : element.i32(6, encoding.converted));
+            schema.add(new SchemaElement("s" + i)
+                    .setType(encoding.physical)
+                    .setRepetition_type(FieldRepetitionType.OPTIONAL)
+                    .setConverted_type(encoding.converted));
         }
         return schema;
     }
 
-    public void writeFooter(List<StructBuilder> schema) throws IOException {
-        byte[] footer = new StructBuilder()
-                .i32(1, VERSION)
-                .structs(2, schema)
-                .i64(3, rows)
-                .structs(4, rowGroups)
-                .toBytes();
+    public void writeFooter(List<SchemaElement> schema) throws IOException {
+        byte[] footer = Thrift.toBytes(new FileMetaData(VERSION, schema, rows, rowGroups));
         write(
                 ByteBuffer.wrap(footer),
                 ByteBuffer.allocate(8)
@@ -88,34 +87,25 @@ public final class PlainParquet implements Closeable {
                         .flip());
     }
 
-    private StructBuilder writeChunk(Page column) throws IOException {
+    private ColumnChunk writeChunk(Page column) throws IOException {
         long start = out.position();
         int pageBytes =
                 column.content().stream().mapToInt(ByteBuffer::remaining).reduce(0, Math::addExact);
-        StructBuilder page = new StructBuilder()
-                .i32(1, column.entries())
-                .i32(2, PLAIN)
-                .i32(3, RLE)
-                .i32(4, RLE);
-        byte[] header = new StructBuilder()
-                .i32(1, DATA_PAGE)
-                .i32(2, pageBytes)
-                .i32(3, pageBytes)
-                .struct(5, page)
-                .toBytes();
+        byte[] header = Thrift.toBytes(new PageHeader(PageType.DATA_PAGE, pageBytes, pageBytes)
+                .setData_page_header(new DataPageHeader(column.entries(), PLAIN, RLE, RLE)));
         write(Stream.concat(Stream.of(ByteBuffer.wrap(header)), column.content().stream())
                 .toArray(ByteBuffer[]::new));
         long chunkBytes = (long) header.length + pageBytes;
-        StructBuilder metadata = new StructBuilder()
-                .i32(1, column.physicalType())
-                .listOf(2, PLAIN)
-                .listOf(3, column.column())
-                .i32(4, UNCOMPRESSED)
-                .i64(5, column.entries())
-                .i64(6, chunkBytes)
-                .i64(7, chunkBytes)
-                .i64(9, start);
-        return new StructBuilder().i64(2, start).struct(3, metadata);
+        return new ColumnChunk(start)
+                .setMeta_data(new ColumnMetaData(
+                        column.physicalType(),
+                        List.of(PLAIN),
+                        List.of(column.column()),
+                        CompressionCodec.UNCOMPRESSED,
+                        column.entries(),
+                        chunkBytes,
+                        chunkBytes,
+                        start));
     }
 
     private void write(ByteBuffer... parts) throws IOException {

@@ -1,2 +1,2 @@
-/** Thrift's compact protocol, in which Parquet describes itself. For sources and exchanges only; an object is for one thread. */
+/** Thrift's compact protocol, in which Parquet describes itself. For sources and exchanges only. */
 package io.akkord.table.internal.source.thrift;
