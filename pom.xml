@@ -130,6 +130,8 @@
     <zstd-jni.version>1.6.0-3</zstd-jni.version>
     <woodstox.version>7.4.0</woodstox.version>
     <parquet.version>1.18.2</parquet.version>
+    <jetty.version>12.1.16</jetty.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <!-- The classifiers of the native libraries that a program receives. The profile one-platform makes them all the same. -->
     <native.linux-x86_64>linux-x86_64</native.linux-x86_64>
@@ -474,6 +476,16 @@
             <artifactId>javax.annotation-api</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty</groupId>
+        <artifactId>jetty-server</artifactId>
+        <version>${jetty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>

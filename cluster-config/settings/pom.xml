@@ -20,6 +20,11 @@
       <artifactId>akkord-actors</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-logging</artifactId>
       <scope>test</scope>

@@ -24,6 +24,10 @@
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.eclipse.jetty</groupId>
+      <artifactId>jetty-server</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-testkit</artifactId>
       <scope>test</scope>

@@ -1,5 +1,7 @@
 package io.akkord.cluster.tls;
 
+import java.time.Instant;
+import io.akkord.cluster.tls.Issuing.Certified;
 import io.akkord.api.AkkordException;
 import io.akkord.api.SettingsException;
 import io.akkord.api.internal.os.OpenFiles;
@@ -36,26 +38,13 @@ public final class CertificateFiles {
     static final String NODE = "node.pem";
     static final String NODE_KEY = "node-key.pem";
 
-    private static final String AUTHORITY_ALIAS = "ca";
-    private static final String NODE_ALIAS = "node";
     private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "::1");
     private static final String NODE_SUBJECT = "CN=Akkord node";
-    private static final String AUTHORITY_DAYS = "3650";
     private static final Duration NODE_LASTS = Duration.ofDays(825);
 
-    private final Path out;
-    private final Path store;
-    private final String subject;
-    private final String password;
+    private CertificateFiles() {}
 
-    private CertificateFiles(Path out, Path store, String subject) {
-        this.subject = subject;
-        this.out = out;
-        this.store = store;
-        this.password = new BigInteger(160, new SecureRandom()).toString(36);
-    }
-
-    /**
+/**
      * Makes the files.
      *
      * @param out directory to make them in; none of them may be there
@@ -88,15 +77,15 @@ public final class CertificateFiles {
         try {
             OwnerOnly.directory(out);
             refuseToOverwrite(out);
-            Path work = Files.createTempDirectory("akkord-certs");
-            Path store = work.resolve("store.p12");
-            try {
-                new CertificateFiles(out, store, subject).make(hosts, authority, left);
-            } finally {
-                Files.deleteIfExists(store);
-                Files.deleteIfExists(work);
-            }
-        } catch (IOException e) {
+            Certified signer = authority.isPresent() ? readAuthority(authority.get()) : Issuing.authority();
+Certified node = Issuing.node(signer, subject, names(hosts), Instant.now().plus(left), NODE_LASTS);
+Files.writeString(out.resolve(AUTHORITY), Pem.certificate(signer.certificate()));
+Files.writeString(out.resolve(NODE), Pem.certificate(node.certificate()));
+OwnerOnly.write(out.resolve(NODE_KEY), Pem.key(node.key()));
+if (authority.isEmpty()) { OwnerOnly.write(out.resolve(AUTHORITY_KEY), Pem.key(signer.key())); }
+} catch (NoClassDefFoundError e) {
+throw new AkkordException("certificates are created with Bouncy Castle; add the dependency org.bouncycastle:bcpkix-jdk18on, or use the akkord command", e);
+} catch (IOException e) {
             throw new UncheckedIOException("the certificates cannot be written to " + out + ": " + e.getMessage(), e);
         } catch (GeneralSecurityException e) {
             throw new AkkordException("the certificates cannot be created: " + e.getMessage(), e);
@@ -164,110 +153,23 @@ public final class CertificateFiles {
         }
     }
 
-    private void make(List<String> hosts, Optional<Path> authority, Duration left)
-            throws GeneralSecurityException, IOException {
-        Keytool keytool = new Keytool(store, password);
-        if (authority.isPresent()) {
-            takeAuthority(authority.get());
-        } else {
-            makeAuthority(keytool);
-        }
-        makeNode(keytool, hosts, left);
-        write(authority.isEmpty());
-    }
-
-    private void takeAuthority(Path directory) throws GeneralSecurityException, IOException {
-        if (!Files.exists(directory.resolve(AUTHORITY_KEY))) {
+    private static Certified readAuthority(Path directory) {
+if (!Files.exists(directory.resolve(AUTHORITY_KEY))) {
             throw new SettingsException("there is no " + AUTHORITY_KEY + " in " + directory
                     + ", and nothing can be signed without it; name the directory that has it with --ca DIR");
         }
-        List<X509Certificate> certificates = Pem.certificates(directory.resolve(AUTHORITY));
-        X509Certificate own = certificates.get(0);
-        PrivateKey key =
-                Pem.key(directory.resolve(AUTHORITY_KEY), own.getPublicKey().getAlgorithm());
-        KeyStore all = KeyStore.getInstance("PKCS12");
-        all.load(null, null);
-        all.setKeyEntry(AUTHORITY_ALIAS, key, password.toCharArray(), new Certificate[] {own});
-        try (OutputStream file = OwnerOnly.file(store)) {
-            all.store(file, password.toCharArray());
-        }
-    }
+        X509Certificate own = Pem.certificates(directory.resolve(AUTHORITY)).getFirst();
+return new Certified(own, Pem.key(directory.resolve(AUTHORITY_KEY), own.getPublicKey().getAlgorithm()));
+}
 
-    private static void makeAuthority(Keytool keytool) {
-        keytool.run(
-                "-genkeypair",
-                "-alias",
-                AUTHORITY_ALIAS,
-                "-dname",
-                "CN=Akkord private authority",
-                "-keyalg",
-                "EC",
-                "-groupname",
-                "secp256r1",
-                "-validity",
-                AUTHORITY_DAYS,
-                "-ext",
-                "bc:c=ca:true,pathlen:0",
-                "-ext",
-                "ku:c=keyCertSign,cRLSign");
-    }
-
-    private void makeNode(Keytool keytool, List<String> hosts, Duration left) {
-        keytool.run(
-                "-genkeypair",
-                "-alias",
-                NODE_ALIAS,
-                "-signer",
-                AUTHORITY_ALIAS,
-                "-dname",
-                subject,
-                "-keyalg",
-                "EC",
-                "-groupname",
-                "secp256r1",
-                "-startdate",
-                "-" + NODE_LASTS.minus(left).toSeconds() + "S",
-                "-validity",
-                Long.toString(NODE_LASTS.toDays()),
-                "-ext",
-                "san=" + alternativeNames(hosts),
-                "-ext",
-                "ku:c=digitalSignature",
-                "-ext",
-                "eku=serverAuth,clientAuth");
-    }
-
-    private static String alternativeNames(List<String> hosts) {
-        Set<String> all = new LinkedHashSet<>(hosts);
+private static Set<String> names(List<String> hosts) {
+Set<String> all = new LinkedHashSet<>(hosts);
         all.addAll(LOOPBACK);
-        List<String> names = new ArrayList<>();
         for (String host : all) {
             if (!host.matches("(\\*\\.)?[A-Za-z0-9.:_-]+")) {
                 throw new SettingsException("\"" + host + "\" is neither a host name nor an IP address");
             }
-            names.add((CertificateNames.isAddress(host) ? "ip:" : "dns:") + host);
-        }
-        return String.join(",", names);
-    }
-
-    private void write(boolean withAuthorityKey) throws GeneralSecurityException, IOException {
-        KeyStore all = KeyStore.getInstance("PKCS12");
-        try (InputStream file = Files.newInputStream(store)) {
-            all.load(file, password.toCharArray());
-        }
-        Files.writeString(out.resolve(AUTHORITY), certificate(all, AUTHORITY_ALIAS));
-        Files.writeString(out.resolve(NODE), certificate(all, NODE_ALIAS));
-        OwnerOnly.write(out.resolve(NODE_KEY), key(all, NODE_ALIAS));
-        if (withAuthorityKey) {
-            OwnerOnly.write(out.resolve(AUTHORITY_KEY), key(all, AUTHORITY_ALIAS));
-        }
-    }
-
-    private static String certificate(KeyStore all, String alias) throws GeneralSecurityException {
-        return Pem.certificate((X509Certificate) all.getCertificate(alias));
-    }
-
-    private String key(KeyStore all, String alias) throws GeneralSecurityException {
-        return Pem.key((PrivateKey) all.getKey(alias, password.toCharArray()));
-    }
+            }
+return all;
+}
 }

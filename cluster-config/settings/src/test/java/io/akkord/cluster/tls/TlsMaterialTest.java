@@ -1,5 +1,6 @@
 package io.akkord.cluster.tls;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -121,28 +122,10 @@ class TlsMaterialTest {
 
     @Test
     void aCertificateThatIsOutOfDateIsNamedWithItsDates() throws Exception {
-        Path old = directory.resolve("old.p12");
-        Keytool keytool = new Keytool(old, "password");
-        keytool.run(
-                "-genkeypair",
-                "-alias",
-                "node",
-                "-dname",
-                "CN=old",
-                "-keyalg",
-                "EC",
-                "-startdate",
-                "-10d",
-                "-validity",
-                "5");
-        java.security.KeyStore store = java.security.KeyStore.getInstance(old.toFile(), "password".toCharArray());
-        Path certificate =
-                Files.writeString(directory.resolve("old.pem"), Pem.certificate((java.security.cert.X509Certificate)
-                        store.getCertificate("node")));
-        Path key = Files.writeString(directory.resolve("old-node-key.pem"), Pem.key((java.security.PrivateKey)
-                store.getKey("node", "password".toCharArray())));
-        assertThatThrownBy(() -> TlsMaterial.load(certificate, certificate, key))
-                .isInstanceOf(SettingsException.class)
+        Path old = directory.resolve("old");
+CertificateFiles.make(old, List.of(), Optional.of(ours), Duration.ofDays(-5));
+assertThatThrownBy(() -> TlsMaterial.load(old.resolve("ca.pem"), old.resolve("node.pem"), old.resolve("node-key.pem")))
+.isInstanceOf(SettingsException.class)
                 .hasMessageContaining("is valid from")
                 .hasMessageContaining("not now");
     }

@@ -1,8 +1,12 @@
 package io.akkord.cluster.http.server;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsExchange;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -19,27 +23,29 @@ public final class Exchange {
     /** Names that no name server can point elsewhere, with any port: a tunnel has another. */
     private static final Pattern LOOPBACK = Pattern.compile("(?i)(localhost|127(\\.\\d+){3}|\\[[0:]+1])(:\\d+)?");
 
-    private final HttpExchange exchange;
+    private final Request request;
+private final Response response;
+private final Callback done;
 
-    Exchange(HttpExchange exchange) {
-        this.exchange = exchange;
-    }
+Exchange(Request request, Response response, Callback done) {
+this.request = request;
+this.response = response;
+this.done = done;
+}
 
-    /**
+/** Asks the connection, because a request may claim any scheme. */
+boolean hasTls() { return tls() != null; }
+
+private EndPoint.@Nullable SslSessionData tls() { return request.getConnectionMetaData().getConnection().getEndPoint().getSslSessionData(); }
+
+/**
      * With TLS, whether the peer has shown a certificate of the cluster's authority. Without, the peer is on this machine, but
      * may be a browser that runs a stranger's page, whose name was made to stand for loopback: so the name counts.
      */
     public boolean isTrusted() {
-        if (exchange instanceof HttpsExchange secure) {
-            try {
-                return secure.getSSLSession().getPeerCertificates().length > 0;
-            } catch (SSLPeerUnverifiedException none) {
-                return false;
-            }
-        }
-        String host = exchange.getRequestHeaders().getFirst("Host");
-        return host == null || LOOPBACK.matcher(host).matches();
-    }
+        EndPoint.SslSessionData tls = tls();
+return tls != null ? tls.peerCertificates() != null : header("Host").map(host -> LOOPBACK.matcher(host).matches()).orElse(true);
+}
 
     /**
      * A page of another site cannot send JSON without a permission that this server never gives. Browsers also say where a request
@@ -55,12 +61,12 @@ public final class Exchange {
     }
 
     public Optional<String> header(String name) {
-        return Optional.ofNullable(exchange.getRequestHeaders().getFirst(name));
+        return Optional.ofNullable(request.getHeaders().get(name));
     }
 
     /** @throws IllegalArgumentException if the body has more bytes than the limit */
     public byte[] body(int limit) throws IOException {
-        byte[] bytes = exchange.getRequestBody().readNBytes(limit + 1);
+        byte[] bytes = Request.asInputStream(request).readNBytes(limit + 1);
         if (bytes.length > limit) {
             throw new IllegalArgumentException("the request has more than " + limit + " bytes; send less");
         }
@@ -70,7 +76,7 @@ public final class Exchange {
     /** Those of the query, decoded; of a name that is there twice, the last. */
     public Map<String, String> parameters() {
         Map<String, String> all = new HashMap<>();
-        for (String pair : Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "")
+        for (String pair : Objects.requireNonNullElse(request.getHttpURI().getQuery(), "")
                 .split("&")) {
             String[] parts = pair.split("=", 2);
             if (parts.length == 2) {
@@ -82,38 +88,34 @@ public final class Exchange {
 
     /** Gives the whole answer. */
     public void send(int status, String contentType, String body) throws IOException {
-        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        try (exchange) {
-            if (begin(status, contentType, bytes.length)) {
-                exchange.getResponseBody().write(bytes);
-            }
-        }
-    }
+        begin(status, contentType);
+Content.Sink.write(response, true, body, done);
+}
 
-    /** Gives an answer piece by piece, each as soon as it comes, until there are no more or the peer has gone. */
-    public void stream(String contentType, Iterator<String> pieces) throws IOException {
-        try (exchange) {
-            boolean hasBody = begin(200, contentType, 0);
-            while (hasBody && pieces.hasNext()) {
-                exchange.getResponseBody().write(pieces.next().getBytes(StandardCharsets.UTF_8));
-                exchange.getResponseBody().flush();
-            }
-        }
-    }
+/** Gives an answer piece by piece, each as soon as it comes, until there are no more or the peer has gone. */
+public void stream(String contentType, Iterator<String> pieces) throws IOException {
+begin(200, contentType);
+// Waiting for the next piece is no fault of the peer.
+request.addIdleTimeoutListener(_ -> false);
+try {
+Content.Sink.write(response, false, BufferUtil.EMPTY_BUFFER);
+while (!request.getMethod().equals("HEAD") && pieces.hasNext()) {
+Content.Sink.write(response, false, StandardCharsets.UTF_8.encode(pieces.next()));
+}
+done.succeeded();
+} catch (IOException | RuntimeException e) {
+done.failed(e);
+throw e;
+}
+}
 
-    /** Whether a body follows. */
-    private boolean begin(int status, String contentType, long length) throws IOException {
-        Headers headers = exchange.getResponseHeaders();
-        headers.set("Content-Type", contentType);
-        headers.set("Cache-Control", "no-store");
-        headers.set("X-Content-Type-Options", "nosniff");
-        headers.set("X-Frame-Options", "DENY");
-        boolean head = exchange.getRequestMethod().equals("HEAD");
-        exchange.sendResponseHeaders(status, head ? -1 : length);
-        return !head;
-    }
+private void begin(int status, String contentType) {
+response.setStatus(status);
+response.getHeaders().put("Content-Type", contentType).put("Cache-Control", "no-store")
+.put("X-Content-Type-Options", "nosniff").put("X-Frame-Options", "DENY");
+}
 
-    /** Answers with a line for people. */
+/** Answers with a line for people. */
     public void refuse(int status, String why) throws IOException {
         send(status, "text/plain; charset=utf-8", why + "\n");
     }

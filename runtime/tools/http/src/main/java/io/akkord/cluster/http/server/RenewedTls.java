@@ -1,81 +1,34 @@
 package io.akkord.cluster.http.server;
 
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsParameters;
 import io.akkord.cluster.tls.TlsMaterial;
 import io.akkord.execution.handshake.TlsHandshake;
-import java.security.SecureRandom;
 import java.util.function.Supplier;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLContextSpi;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLServerSocketFactory;
-import javax.net.ssl.SSLSessionContext;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 /**
- * The cluster's TLS for the server, which asks for its context only once: each connection gets the files as they are then. A peer
- * may come without a certificate; one that it shows must be the authority's.
+ * The cluster's TLS for the server: each connection gets the files as they are then. A peer may come without a certificate; one
+ * that it shows must be the authority's.
  */
-final class RenewedTls extends HttpsConfigurator {
-    RenewedTls(Supplier<TlsMaterial> files) {
-        super(new SSLContext(new Latest(files), files.get().context().getProvider(), "TLS") {});
-    }
+final class RenewedTls extends SslContextFactory.Server {
 
-    @Override
-    public void configure(HttpsParameters connection) {
-        SSLParameters parameters = TlsHandshake.listening();
-        parameters.setWantClientAuth(true);
-        connection.setSSLParameters(parameters);
-    }
+private final Supplier<TlsMaterial> files;
 
-    private static final class Latest extends SSLContextSpi {
-        private final Supplier<TlsMaterial> files;
+RenewedTls(Supplier<TlsMaterial> files) {
+this.files = files;
+setSslContext(files.get().context());
+}
 
-        Latest(Supplier<TlsMaterial> files) {
-            this.files = files;
-        }
+@Override
+public SSLEngine newSSLEngine() {
+SSLParameters parameters = TlsHandshake.listening();
+parameters.setWantClientAuth(true);
+SSLEngine engine = files.get().context().createSSLEngine();
+engine.setSSLParameters(parameters);
+return engine;
+}
 
-        private SSLContext now() {
-            return files.get().context();
-        }
-
-        @Override
-        protected void engineInit(KeyManager[] keys, TrustManager[] trust, SecureRandom random) {
-            throw new UnsupportedOperationException("keys and trust come from the files");
-        }
-
-        @Override
-        protected SSLEngine engineCreateSSLEngine() {
-            return now().createSSLEngine();
-        }
-
-        @Override
-        protected SSLEngine engineCreateSSLEngine(String host, int port) {
-            return now().createSSLEngine(host, port);
-        }
-
-        @Override
-        protected SSLSocketFactory engineGetSocketFactory() {
-            return now().getSocketFactory();
-        }
-
-        @Override
-        protected SSLServerSocketFactory engineGetServerSocketFactory() {
-            return now().getServerSocketFactory();
-        }
-
-        @Override
-        protected SSLSessionContext engineGetServerSessionContext() {
-            return now().getServerSessionContext();
-        }
-
-        @Override
-        protected SSLSessionContext engineGetClientSessionContext() {
-            return now().getClientSessionContext();
-        }
-    }
+@Override
+public SSLEngine newSSLEngine(String host, int port) { return newSSLEngine(); }
 }

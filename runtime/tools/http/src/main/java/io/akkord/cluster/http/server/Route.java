@@ -25,7 +25,7 @@ public record Route(Method method, String path, Audience audience, Handler handl
         TRUSTED
     }
 
-    /** It has a quarter of a minute; an answer that takes longer, such as a stream of events, is for a thread of its own. */
+    /** It may block, and may leave the answer to another thread. */
     public interface Handler {
         void answer(Exchange exchange) throws IOException;
     }

@@ -1,8 +1,9 @@
 package io.akkord.cluster.http.server;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpsExchange;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Hands each request to its route, or says why not. */
-final class Router implements HttpHandler {
+final class Router extends Handler.Abstract {
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
 
     private final Map<String, Route> routes = new TreeMap<>();
@@ -21,27 +22,28 @@ final class Router implements HttpHandler {
     }
 
     @Override
-    public void handle(HttpExchange request) throws IOException {
-        Exchange exchange = new Exchange(request);
-        Route route = routes.get(request.getRequestURI().getPath());
+    public boolean handle(Request request, Response response, Callback done) throws IOException {
+Exchange exchange = new Exchange(request, response, done);
+        Route route = routes.get(request.getHttpURI().getPath());
         if (route == null) {
             exchange.refuse(
                     404, "there is no such path; the available paths are " + String.join(", ", routes.keySet()));
-        } else if (!methods(route).contains(request.getRequestMethod())) {
-            request.getResponseHeaders().set("Allow", String.join(", ", methods(route)));
+        } else if (!methods(route).contains(request.getMethod())) {
+            response.getHeaders().put("Allow", String.join(", ", methods(route)));
             exchange.refuse(405, route.path() + " requires the method " + route.method());
         } else if (route.method() == Route.Method.POST && !exchange.isFromOwnSite()) {
             exchange.refuse(403, route.path() + " accepts only application/json, and no cross-site requests");
-        } else if (!admits(route, exchange, request instanceof HttpsExchange)) {
+        } else if (!admits(route, exchange, exchange.hasTls())) {
             exchange.refuse(
                     403,
                     route.path()
-                            + (request instanceof HttpsExchange
+                            + (exchange.hasTls()
                                     ? " needs a client certificate of the cluster's authority; \"akkord certs\" creates one"
                                     : " is served without TLS only under the names localhost, 127.0.0.1 and [::1]"));
         } else {
             answer(route, exchange);
-        }
+}
+return true;
     }
 
     private static List<String> methods(Route route) {

@@ -1,9 +1,15 @@
 package io.akkord.cluster.http.server;
 
-import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsExchange;
-import com.sun.net.httpserver.HttpsServer;
+import java.util.concurrent.Executors;
+import org.eclipse.jetty.server.AbstractConnectionFactory;
+import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.component.LifeCycle;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.HttpSettings;
 import java.io.IOException;
@@ -15,75 +21,58 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The JDK's HTTP server, on threads that belong to no actor system. */
+/** Jetty, on threads that belong to no actor system and keep no JVM alive. Handlers run in virtual threads. */
 public final class Server implements AutoCloseable {
-    private static final Duration EXCHANGE_LIMIT = Duration.ofSeconds(15);
 
-    private final HttpServer server;
-    private final ExchangeThreads threads;
-    private final @Nullable LoopbackRelay relay;
-    private final URI url;
+private static final String THREAD_NAME = "akkord-http";
+private static final Duration IDLE_LIMIT = Duration.ofSeconds(15);
 
-    private Server(HttpServer server, @Nullable LoopbackRelay relay, ExchangeThreads threads, URI url) {
-        this.relay = relay;
-        this.server = server;
-        this.threads = threads;
-        this.url = url;
-    }
+private final org.eclipse.jetty.server.Server jetty;
+private final URI url;
 
-    /** @throws IOException if it cannot listen */
-    public static Server start(HttpSettings settings, List<Route> routes) throws IOException {
-        return start(settings, routes, EXCHANGE_LIMIT);
-    }
+private Server(org.eclipse.jetty.server.Server jetty, URI url) {
+this.jetty = jetty;
+this.url = url;
+}
 
-    static Server start(HttpSettings settings, List<Route> routes, Duration limit) throws IOException {
-        return serve(settings, new Router(routes), limit);
-    }
+/** @throws IOException if it cannot listen */
+public static Server start(HttpSettings settings, List<Route> routes) throws IOException { return start(settings, routes, IDLE_LIMIT); }
 
-    static Server serve(HttpSettings settings, HttpHandler handler, Duration limit) throws IOException {
-        if (settings.tls().isEmpty()) {
-            HttpServer plain = HttpServer.create(settings.address(), 0);
-            return new Server(plain, null, run(plain, handler, limit), urlOf("http", settings, plain.getAddress()));
-        }
-        RenewedTls tls = new RenewedTls(settings.tls().get());
-        LoopbackRelay relay = new LoopbackRelay(settings.address(), limit);
-        try {
-            HttpsServer secure = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-            secure.setHttpsConfigurator(tls);
-            HttpHandler relayed = exchange -> handler.handle(new RelayedExchange((HttpsExchange) exchange, relay));
-            relay.forwardTo(secure.getAddress());
-            return new Server(secure, relay, run(secure, relayed, limit), urlOf("https", settings, relay.address()));
-        } catch (IOException e) {
-            relay.close();
-            throw e;
-        }
-    }
+/** @param idleLimit how long a peer may send or read nothing */
+static Server start(HttpSettings settings, List<Route> routes, Duration idleLimit) throws IOException {
+QueuedThreadPool threads = new QueuedThreadPool(8, 2);
+threads.setName(THREAD_NAME);
+threads.setDaemon(true);
+threads.setReservedThreads(0);
+threads.setVirtualThreadsExecutor(Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name(THREAD_NAME).factory()));
+var jetty = new org.eclipse.jetty.server.Server(threads, new ScheduledExecutorScheduler(THREAD_NAME, true), null);
+ServerConnector connector = new ServerConnector(jetty, 0, 1, protocols(settings));
+connector.setHost(settings.address().getHostString());
+connector.setPort(settings.address().getPort());
+connector.setIdleTimeout(idleLimit.toMillis());
+jetty.addConnector(connector);
+jetty.setHandler(new Router(routes));
+try {
+connector.open();
+} catch (IOException e) {
+// The cause says why, such as that the address is in use.
+throw e.getCause() instanceof IOException cause ? cause : e;
+}
+LifeCycle.start(jetty);
+String scheme = settings.tls().isPresent() ? "https" : "http";
+return new Server(jetty, URI.create(scheme + "://" + new HostPort(connector.getHost(), connector.getLocalPort())));
+}
 
-    private static ExchangeThreads run(HttpServer server, HttpHandler handler, Duration limit) {
-        ExchangeThreads threads = new ExchangeThreads(limit);
-        server.createContext("/", handler);
-        server.setExecutor(threads);
-        // The thread that accepts is a daemon only if one starts it.
-        CompletableFuture.runAsync(
-                        server::start, start -> ExchangeThreads.daemon(start).start())
-                .join();
-        return threads;
-    }
+private static ConnectionFactory[] protocols(HttpSettings settings) {
+HttpConfiguration http = new HttpConfiguration();
+http.setSendServerVersion(false);
+// A probe uses an address that the certificate need not name.
+http.addCustomizer(new SecureRequestCustomizer(false));
+return AbstractConnectionFactory.getFactories(settings.tls().map(RenewedTls::new).orElse(null), new HttpConnectionFactory(http));
+}
 
-    private static URI urlOf(String scheme, HttpSettings settings, InetSocketAddress bound) {
-        return URI.create(scheme + "://" + new HostPort(settings.address().getHostString(), bound.getPort()));
-    }
+public URI url() { return url; }
 
-    public URI url() {
-        return url;
-    }
-
-    @Override
-    public void close() {
-        if (relay != null) {
-            relay.close();
-        }
-        server.stop(0);
-        threads.close();
-    }
+@Override
+public void close() { LifeCycle.stop(jetty); }
 }
