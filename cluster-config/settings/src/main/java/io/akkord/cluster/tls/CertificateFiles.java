@@ -1,26 +1,18 @@
 package io.akkord.cluster.tls;
 
-import java.time.Instant;
-import io.akkord.cluster.tls.Issuing.Certified;
 import io.akkord.api.AkkordException;
 import io.akkord.api.SettingsException;
 import io.akkord.api.internal.os.OpenFiles;
 import io.akkord.api.internal.os.OwnerOnly;
+import io.akkord.cluster.tls.Issuing.Certified;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.PrivateKey;
-import java.security.SecureRandom;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +36,7 @@ public final class CertificateFiles {
 
     private CertificateFiles() {}
 
-/**
+    /**
      * Makes the files.
      *
      * @param out directory to make them in; none of them may be there
@@ -78,14 +70,19 @@ public final class CertificateFiles {
             OwnerOnly.directory(out);
             refuseToOverwrite(out);
             Certified signer = authority.isPresent() ? readAuthority(authority.get()) : Issuing.authority();
-Certified node = Issuing.node(signer, subject, names(hosts), Instant.now().plus(left), NODE_LASTS);
-Files.writeString(out.resolve(AUTHORITY), Pem.certificate(signer.certificate()));
-Files.writeString(out.resolve(NODE), Pem.certificate(node.certificate()));
-OwnerOnly.write(out.resolve(NODE_KEY), Pem.key(node.key()));
-if (authority.isEmpty()) { OwnerOnly.write(out.resolve(AUTHORITY_KEY), Pem.key(signer.key())); }
-} catch (NoClassDefFoundError e) {
-throw new AkkordException("certificates are created with Bouncy Castle; add the dependency org.bouncycastle:bcpkix-jdk18on, or use the akkord command", e);
-} catch (IOException e) {
+            Certified node =
+                    Issuing.node(signer, subject, names(hosts), Instant.now().plus(left), NODE_LASTS);
+            Files.writeString(out.resolve(AUTHORITY), Pem.certificate(signer.certificate()));
+            Files.writeString(out.resolve(NODE), Pem.certificate(node.certificate()));
+            OwnerOnly.write(out.resolve(NODE_KEY), Pem.key(node.key()));
+            if (authority.isEmpty()) {
+                OwnerOnly.write(out.resolve(AUTHORITY_KEY), Pem.key(signer.key()));
+            }
+        } catch (NoClassDefFoundError e) {
+            throw new AkkordException(
+                    "certificates are created with Bouncy Castle; add the dependency org.bouncycastle:bcpkix-jdk18on, or use the akkord command",
+                    e);
+        } catch (IOException e) {
             throw new UncheckedIOException("the certificates cannot be written to " + out + ": " + e.getMessage(), e);
         } catch (GeneralSecurityException e) {
             throw new AkkordException("the certificates cannot be created: " + e.getMessage(), e);
@@ -154,22 +151,24 @@ throw new AkkordException("certificates are created with Bouncy Castle; add the 
     }
 
     private static Certified readAuthority(Path directory) {
-if (!Files.exists(directory.resolve(AUTHORITY_KEY))) {
+        if (!Files.exists(directory.resolve(AUTHORITY_KEY))) {
             throw new SettingsException("there is no " + AUTHORITY_KEY + " in " + directory
                     + ", and nothing can be signed without it; name the directory that has it with --ca DIR");
         }
         X509Certificate own = Pem.certificates(directory.resolve(AUTHORITY)).getFirst();
-return new Certified(own, Pem.key(directory.resolve(AUTHORITY_KEY), own.getPublicKey().getAlgorithm()));
-}
+        return new Certified(
+                own,
+                Pem.key(directory.resolve(AUTHORITY_KEY), own.getPublicKey().getAlgorithm()));
+    }
 
-private static Set<String> names(List<String> hosts) {
-Set<String> all = new LinkedHashSet<>(hosts);
+    private static Set<String> names(List<String> hosts) {
+        Set<String> all = new LinkedHashSet<>(hosts);
         all.addAll(LOOPBACK);
         for (String host : all) {
             if (!host.matches("(\\*\\.)?[A-Za-z0-9.:_-]+")) {
                 throw new SettingsException("\"" + host + "\" is neither a host name nor an IP address");
             }
-            }
-return all;
-}
+        }
+        return all;
+    }
 }

@@ -1,6 +1,5 @@
 package io.akkord.cluster.tls;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +12,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -123,9 +123,10 @@ class TlsMaterialTest {
     @Test
     void aCertificateThatIsOutOfDateIsNamedWithItsDates() throws Exception {
         Path old = directory.resolve("old");
-CertificateFiles.make(old, List.of(), Optional.of(ours), Duration.ofDays(-5));
-assertThatThrownBy(() -> TlsMaterial.load(old.resolve("ca.pem"), old.resolve("node.pem"), old.resolve("node-key.pem")))
-.isInstanceOf(SettingsException.class)
+        CertificateFiles.make(old, List.of(), Optional.of(ours), Duration.ofDays(-5));
+        assertThatThrownBy(() ->
+                        TlsMaterial.load(old.resolve("ca.pem"), old.resolve("node.pem"), old.resolve("node-key.pem")))
+                .isInstanceOf(SettingsException.class)
                 .hasMessageContaining("is valid from")
                 .hasMessageContaining("not now");
     }

@@ -13,22 +13,24 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
  */
 final class RenewedTls extends SslContextFactory.Server {
 
-private final Supplier<TlsMaterial> files;
+    private final Supplier<TlsMaterial> files;
 
-RenewedTls(Supplier<TlsMaterial> files) {
-this.files = files;
-setSslContext(files.get().context());
-}
+    RenewedTls(Supplier<TlsMaterial> files) {
+        this.files = files;
+        setSslContext(files.get().context());
+    }
 
-@Override
-public SSLEngine newSSLEngine() {
-SSLParameters parameters = TlsHandshake.listening();
-parameters.setWantClientAuth(true);
-SSLEngine engine = files.get().context().createSSLEngine();
-engine.setSSLParameters(parameters);
-return engine;
-}
+    @Override
+    public SSLEngine newSSLEngine() {
+        SSLParameters parameters = TlsHandshake.listening();
+        parameters.setWantClientAuth(true);
+        SSLEngine engine = files.get().context().createSSLEngine();
+        engine.setSSLParameters(parameters);
+        return engine;
+    }
 
-@Override
-public SSLEngine newSSLEngine(String host, int port) { return newSSLEngine(); }
+    @Override
+    public SSLEngine newSSLEngine(String host, int port) {
+        return newSSLEngine();
+    }
 }

@@ -1,13 +1,13 @@
 package io.akkord.cluster.http.server;
 
-import org.eclipse.jetty.server.Handler;
-import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.server.Response;
-import org.eclipse.jetty.util.Callback;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,7 @@ final class Router extends Handler.Abstract {
 
     @Override
     public boolean handle(Request request, Response response, Callback done) throws IOException {
-Exchange exchange = new Exchange(request, response, done);
+        Exchange exchange = new Exchange(request, response, done);
         Route route = routes.get(request.getHttpURI().getPath());
         if (route == null) {
             exchange.refuse(
@@ -42,8 +42,8 @@ Exchange exchange = new Exchange(request, response, done);
                                     : " is served without TLS only under the names localhost, 127.0.0.1 and [::1]"));
         } else {
             answer(route, exchange);
-}
-return true;
+        }
+        return true;
     }
 
     private static List<String> methods(Route route) {

@@ -1,30 +1,27 @@
 package io.akkord.cluster.http.server;
 
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.cluster.settings.HttpSettings;
 import io.akkord.cluster.tls.CertificateFiles;
 import io.akkord.cluster.tls.TlsMaterial;
 import java.io.IOException;
-import java.net.InetAddress;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ServerTest {
@@ -93,7 +90,7 @@ class ServerTest {
         }
         assertThat(ask("GET /own", "127.0.0.1.example")).startsWith("HTTP/1.1 403");
         assertThat(ask("GET https://other.example/own", "other.example")).startsWith("HTTP/1.1 403");
-assertThat(ask("GET /open", "127.0.0.1.example")).endsWith("for all");
+        assertThat(ask("GET /open", "127.0.0.1.example")).endsWith("for all");
     }
 
     @Test
@@ -105,33 +102,40 @@ assertThat(ask("GET /open", "127.0.0.1.example")).endsWith("for all");
         }
     }
 
-@Test
-void overTlsALargeAnswerArrivesWholeAndOnlyACertificateIsTrusted(@TempDir Path certs) throws Exception {
-CertificateFiles.make(certs, List.of(), Optional.empty());
-Supplier<TlsMaterial> tls = TlsMaterial.follow(certs.resolve("ca.pem"), certs.resolve("node.pem"), certs.resolve("node-key.pem"));
-String large = "0123456789".repeat(300_000);
-List<Route> routes = List.of(new Route("/", Route.Audience.TRUSTED, exchange -> exchange.send(200, "text/plain", large)));
-KeyStore authority = KeyStore.getInstance("PKCS12");
-authority.load(null, null);
-try (InputStream in = Files.newInputStream(certs.resolve("ca.pem"))) {
-authority.setCertificateEntry("ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
-}
-TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-trust.init(authority);
-SSLContext anonymous = SSLContext.getInstance("TLS");
-anonymous.init(null, trust.getTrustManagers(), null);
+    @Test
+    void overTlsALargeAnswerArrivesWholeAndOnlyACertificateIsTrusted(@TempDir Path certs) throws Exception {
+        CertificateFiles.make(certs, List.of(), Optional.empty());
+        Supplier<TlsMaterial> tls =
+                TlsMaterial.follow(certs.resolve("ca.pem"), certs.resolve("node.pem"), certs.resolve("node-key.pem"));
+        String large = "0123456789".repeat(300_000);
+        List<Route> routes =
+                List.of(new Route("/", Route.Audience.TRUSTED, exchange -> exchange.send(200, "text/plain", large)));
+        KeyStore authority = KeyStore.getInstance("PKCS12");
+        authority.load(null, null);
+        try (InputStream in = Files.newInputStream(certs.resolve("ca.pem"))) {
+            authority.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(authority);
+        SSLContext anonymous = SSLContext.getInstance("TLS");
+        anonymous.init(null, trust.getTrustManagers(), null);
 
-try (Server server = Server.start(new HttpSettings(new InetSocketAddress("127.0.0.1", 0), Optional.of(tls)), routes)) {
-assertThat(askOverTls(server, tls.get().context())).endsWith("\r\n\r\n" + large);
-assertThat(askOverTls(server, anonymous)).startsWith("HTTP/1.1 403").contains("needs a client certificate");
-}
-}
+        try (Server server =
+                Server.start(new HttpSettings(new InetSocketAddress("127.0.0.1", 0), Optional.of(tls)), routes)) {
+            assertThat(askOverTls(server, tls.get().context())).endsWith("\r\n\r\n" + large);
+            assertThat(askOverTls(server, anonymous)).startsWith("HTTP/1.1 403").contains("needs a client certificate");
+        }
+    }
 
-private static String askOverTls(Server server, SSLContext client) throws IOException {
-try (Socket socket = client.getSocketFactory().createSocket("127.0.0.1", server.url().getPort())) {
-socket.setSoTimeout(60_000);
-socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: pod.example\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-}
-}
+    private static String askOverTls(Server server, SSLContext client) throws IOException {
+        try (Socket socket =
+                client.getSocketFactory().createSocket("127.0.0.1", server.url().getPort())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream()
+                    .write("GET / HTTP/1.1\r\nHost: pod.example\r\nConnection: close\r\n\r\n"
+                            .getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        }
+    }
 }
