@@ -1133,47 +1133,6 @@
                 <include>io/akkord/core/explain/Explanation.java</include>
                 <include>io/akkord/persistence/store/JournalUnavailableException.java</include>
               </sourceFileIncludes>
-              <!-- These are the types marked @Internal. Javadoc cannot filter by annotation, so InternalsTest compares the two. -->
-              <sourceFileExcludes>
-                <exclude>io/akkord/table/ResultLabels.java</exclude>
-                <exclude>io/akkord/learn/data/Census.java</exclude>
-                <exclude>io/akkord/learn/data/ClassWeighting.java</exclude>
-                <exclude>io/akkord/learn/data/Cut.java</exclude>
-                <exclude>io/akkord/learn/data/DatasetTraits.java</exclude>
-                <exclude>io/akkord/learn/data/Deal.java</exclude>
-                <exclude>io/akkord/learn/data/Intake.java</exclude>
-                <exclude>io/akkord/learn/data/PackedSegments.java</exclude>
-                <exclude>io/akkord/learn/data/Partition.java</exclude>
-                <exclude>io/akkord/learn/data/Ranks.java</exclude>
-                <exclude>io/akkord/learn/data/RowRefusals.java</exclude>
-                <exclude>io/akkord/learn/data/Segment.java</exclude>
-                <exclude>io/akkord/learn/data/Shuffle.java</exclude>
-                <exclude>io/akkord/learn/data/SparseRowsBuilder.java</exclude>
-                <exclude>io/akkord/learn/data/SplitKey.java</exclude>
-                <exclude>io/akkord/learn/data/Stored.java</exclude>
-                <exclude>io/akkord/learn/evaluate/Judge.java</exclude>
-                <exclude>io/akkord/learn/evaluate/Permutation.java</exclude>
-                <exclude>io/akkord/learn/evaluate/Scoring.java</exclude>
-                <exclude>io/akkord/learn/network/Gradient.java</exclude>
-                <exclude>io/akkord/learn/network/Moments.java</exclude>
-                <exclude>io/akkord/learn/network/Plan.java</exclude>
-                <exclude>io/akkord/learn/network/RowGroups.java</exclude>
-                <exclude>io/akkord/learn/network/Shard.java</exclude>
-                <exclude>io/akkord/learn/network/Totals.java</exclude>
-                <exclude>io/akkord/learn/network/Training.java</exclude>
-                <exclude>io/akkord/learn/network/TrainingState.java</exclude>
-                <exclude>io/akkord/learn/network/ValidatedTraining.java</exclude>
-                <exclude>io/akkord/learn/network/ValidationLoss.java</exclude>
-                <exclude>io/akkord/learn/network/Visit.java</exclude>
-                <exclude>io/akkord/learn/network/Weights.java</exclude>
-                <exclude>io/akkord/learn/search/Round.java</exclude>
-                <exclude>io/akkord/learn/search/SearchState.java</exclude>
-                <exclude>io/akkord/learn/tree/LightGbmFile.java</exclude>
-                <exclude>io/akkord/storage/CommitState.java</exclude>
-                <exclude>io/akkord/storage/FileVersions.java</exclude>
-                <exclude>io/akkord/storage/Listing.java</exclude>
-                <exclude>io/akkord/storage/TableFormats.java</exclude>
-              </sourceFileExcludes>
               <!-- This creates the output folder, so a module without API still gets the jar that Maven Central requires. -->
               <javadocOptionsDir>${project.build.directory}/reports/apidocs</javadocOptionsDir>
             </configuration>

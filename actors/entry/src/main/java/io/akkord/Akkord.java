@@ -1,8 +1,8 @@
 package io.akkord;
 
 import akka.actor.typed.ActorSystem;
-import io.akkord.api.CurrentSession;
 import io.akkord.api.Session;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.cluster.classpath.ClientArtifact;
 import io.akkord.cluster.classpath.JacksonVersion;
 import io.akkord.cluster.jvm.AbsentLogging;

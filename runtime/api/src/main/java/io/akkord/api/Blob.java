@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.internal.scratch.ScratchFile;
 import io.akkord.api.internal.scratch.ScratchOutput;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds an immutable sequence of bytes that tasks can accept and return. Large blobs are stored in the
- * {@linkplain TaskEnvironment#scratch scratch directory} and use no heap, even while they are transferred. A result,
+ * {@linkplain WorkerEnvironment#scratch scratch directory} and use no heap, even while they are transferred. A result,
  * including its blobs, is limited to 1 TiB. This class is thread-safe.
  *
  * <pre>{@code
@@ -77,7 +78,7 @@ public final class Blob {
             DiskReserve.current().require(size, 0);
             return new Blob(
                     new byte[0],
-                    ScratchFile.take(file, TaskEnvironment.current().scratch(), TaskEnvironment.holds()));
+                    ScratchFile.take(file, WorkerEnvironment.current().scratch(), WorkerEnvironment.holds()));
         }
         Blob blob;
         try (InputStream in = Files.newInputStream(file)) {
@@ -103,7 +104,7 @@ public final class Blob {
         }
         return write(
                 out -> ScratchFile.copy(in, size, out),
-                size < OWN_FILE_BYTES ? TaskEnvironment.holds().pack() : null);
+                size < OWN_FILE_BYTES ? WorkerEnvironment.holds().pack() : null);
     }
 
     /**
@@ -135,12 +136,12 @@ public final class Blob {
     private static Blob write(Writing writing, @Nullable ScratchPack pack) throws IOException {
         ScratchOutput out = new ScratchOutput(
                 SMALL_BYTES,
-                TaskEnvironment.current()::scratch,
+                WorkerEnvironment.current()::scratch,
                 pack,
                 (written, more) -> DiskReserve.current().require(written, more));
         try {
             writing.to(out);
-            ScratchFile file = out.finish(TaskEnvironment.holds()).orElse(null);
+            ScratchFile file = out.finish(WorkerEnvironment.holds()).orElse(null);
             return new Blob(out.inMemory(), file);
         } finally {
             out.discard();
@@ -169,10 +170,8 @@ public final class Blob {
         }
     }
 
-    /**
-     * Returns the backing file, or empty if the blob is in memory. This method is intended for runtime implementations.
-     */
-    public Optional<ScratchFile> file() {
+    /** Returns the backing file, or empty if the blob is in memory. */
+    Optional<ScratchFile> file() {
         return Optional.ofNullable(file);
     }
 

@@ -50,8 +50,8 @@ public record EffectToken(String graph, int task) {
     }
 
     /**
-     * Binds this token to the calling thread until the binding is closed. This method is intended for runtime
-     * implementations.
+     * Binds this token to the calling thread until the binding is closed, so that a unit test can call a step
+     * without a session.
      */
     public Binding bind() {
         EffectToken before = CURRENT.get();

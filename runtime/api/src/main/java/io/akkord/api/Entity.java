@@ -1,9 +1,11 @@
 package io.akkord.api;
 
 import io.akkord.api.internal.CallDigest;
+import io.akkord.api.internal.EntityGraph;
 import io.akkord.api.internal.GeneratedKeys;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.RuntimeSession;
+import io.akkord.api.internal.StandingGraphs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -112,11 +112,11 @@ public record GraphId(String value) implements Comparable<GraphId> {
     }
 
     /**
-     * Converts a {@link #key} back into an id. This method is intended for runtime implementations.
+     * Converts a {@link #key} back into an id.
      *
      * @throws IllegalArgumentException if the string is not the key of any id
      */
-    public static GraphId ofKey(String key) {
+    static GraphId ofKey(String key) {
         GraphId id = new GraphId((key.startsWith("~") ? "~" : "") + decode(withoutMark(key)));
         if (!id.key().equals(key)) {
             throw new IllegalArgumentException("\"" + key + "\" is not the key of a graph");

@@ -48,11 +48,8 @@ public record Limit(String name, int size, Duration period) {
                 "the period of rate \"" + name + "\" is " + period + "; use whole milliseconds, from 1 ms to 366 days");
     }
 
-    /**
-     * Validates and returns the name of a limit or of a {@link Coordination} object. This method is intended for
-     * runtime implementations.
-     */
-    public static String checkName(String name) {
+    /** Validates and returns the name of a limit or of a {@link Coordination} object. */
+    static String checkName(String name) {
         if (name.isEmpty() || name.length() > LONGEST_NAME || !UnicodeText.isWellFormed(name)) {
             throw new IllegalArgumentException("the name is \"" + name + "\"; it must have 1 to " + LONGEST_NAME
                     + " characters and no unpaired surrogate");

@@ -33,12 +33,6 @@ import java.util.stream.Stream;
 public final class Parts<T> {
 
     /**
-     * A flag in a part index that requires the part to be the last part of its result. This constant is intended for
-     * runtime implementations.
-     */
-    public static final int LAST = 1 << 30;
-
-    /**
      * A narrower exchange has an edge for each pair, so that its readers need not wait for the journal. The number decides the content of named
      * graphs, and must not change.
      */
@@ -99,7 +93,7 @@ public final class Parts<T> {
         if (count < 1) {
             throw new IllegalArgumentException("the number of parts is " + count + "; it must be at least 1");
         }
-        return readers(producers, count, index -> index == count - 1 ? index | LAST : index);
+        return readers(producers, count, index -> index == count - 1 ? index | ExchangeInputs.LAST_PART : index);
     }
 
     /**
@@ -113,9 +107,9 @@ public final class Parts<T> {
      * @throws IllegalArgumentException if the index or the count is negative
      */
     public static <T> List<Task<List<T>>> ranges(List<Task<Parts<T>>> producers, int first, int count) {
-        if (first < 0 || count < 0 || count > LAST - first) {
+        if (first < 0 || count < 0 || count > ExchangeInputs.LAST_PART - first) {
             throw new IllegalArgumentException(count + " parts from index " + first
-                    + " were requested; indexes must be at least 0 and less than " + LAST);
+                    + " were requested; indexes must be at least 0 and less than " + ExchangeInputs.LAST_PART);
         }
         return readers(producers, count, index -> first + index);
     }

@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.TaskCodec;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Function;
@@ -38,17 +39,17 @@ public final class Portable<F extends Operation> {
     }
 
     /** Returns whether {@link #impure} made this wrapper. The mark is not serialized, and equality ignores it. */
-    public boolean isImpure() {
+    boolean isImpure() {
         return impure;
     }
 
-    /** Restores a wrapper from its serialized name. This method is intended for runtime implementations. */
-    public static Portable<?> named(byte[] name) {
+    /** Restores a wrapper from its serialized name. */
+    static Portable<?> named(byte[] name) {
         return new Portable<>(null, name.clone(), false);
     }
 
-    /** Returns the serialized name of the function. This method is intended for runtime implementations. */
-    public byte[] name(Function<Operation, byte[]> naming) {
+    /** Returns the serialized name of the function. */
+    byte[] name(Function<Operation, byte[]> naming) {
         return function == null ? name.clone() : naming.apply(function);
     }
 

@@ -1,6 +1,8 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.GeneratedKeys;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.api.internal.Updates;
 import io.akkord.api.internal.view.SessionOutbox;
 import io.akkord.api.internal.view.SessionView;

@@ -1,7 +1,9 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.Awaited;
 import io.akkord.api.internal.Choice;
 import io.akkord.api.internal.Declaration;
+import io.akkord.api.internal.ExchangeInputs;
 import io.akkord.api.internal.FormerTask;
 import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.Redaction;
@@ -38,7 +40,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Task<T> {
 
-    /** Describes how a task derives its result from its inputs. */
+    /**
+     * Describes how a task derives its result from its inputs.
+     *
+     * <p>Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
     public enum Kind {
         /** Calls the operation with one argument for each input. */
         CALL,
@@ -490,9 +498,9 @@ public final class Task<T> {
      * @see Parts#exchange
      */
     public static <T> Task<T> part(Task<Parts<T>> whole, int index) {
-        if (index < 0 || index >= Parts.LAST) {
-            throw new IllegalArgumentException(
-                    "the index of the part is " + index + "; it must be at least 0 and less than " + Parts.LAST);
+        if (index < 0 || index >= ExchangeInputs.LAST_PART) {
+            throw new IllegalArgumentException("the index of the part is " + index
+                    + "; it must be at least 0 and less than " + ExchangeInputs.LAST_PART);
         }
         return selecting(whole, index);
     }
@@ -1049,12 +1057,24 @@ public final class Task<T> {
         return withOptions(options.asEffect());
     }
 
-    /** Returns the kind of this task. */
+    /**
+     * Returns the kind of this task.
+     *
+     * <p>Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
     public Kind kind() {
         return kind;
     }
 
-    /** Returns the function that this task calls, or empty if this kind of task calls no function. */
+    /**
+     * Returns the function that this task calls, or empty if this kind of task calls no function.
+     *
+     * <p>Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
     public Optional<Operation> operation() {
         return operation;
     }
@@ -1067,16 +1087,17 @@ public final class Task<T> {
     /**
      * Returns the value of a {@link Kind#LITERAL} task or the index of a {@link Kind#PART} task, or empty for other
      * kinds.
+     *
+     * <p>Code that is stored with graphs links to this name.
+     *
+     * @hidden
      */
     public Optional<Object> literalValue() {
         return kind == Kind.LITERAL || kind == Kind.PART ? literal : Optional.empty();
     }
 
-    /**
-     * Returns how this task chooses between its inputs, or empty if it needs all inputs. This method is intended for
-     * runtime implementations.
-     */
-    public Optional<Choice> choice() {
+    /** Returns how this task chooses between its inputs, or empty if it needs all inputs. */
+    Optional<Choice> choice() {
         return kind != Kind.LITERAL && literal.orElse(null) instanceof Choice choice
                 ? Optional.of(choice)
                 : Optional.empty();
@@ -1100,7 +1121,7 @@ public final class Task<T> {
     }
 
     /** Returns the event that a {@link Kind#AWAIT} task waits for, or empty for other kinds. */
-    public Optional<Awaited> awaited() {
+    Optional<Awaited> awaited() {
         return kind == Kind.AWAIT ? literal.map(Awaited.class::cast) : Optional.empty();
     }
 

@@ -1,50 +1,19 @@
 package io.akkord.api;
 
-import io.akkord.api.internal.scratch.Holds;
-import io.akkord.api.internal.scratch.Provisions;
+import io.akkord.api.internal.WorkerEnvironment;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Provides a running operation with the resources of its worker: scratch space, a memory budget, shared objects and the
- * permitted file locations. This class is thread-safe.
+ * Provides a running operation with the resources of its worker: scratch space, a memory budget and shared objects. This
+ * class is thread-safe.
  */
 public final class TaskEnvironment {
-    private static final ThreadLocal<@Nullable Bound> BOUND = new ThreadLocal<>();
 
-    private record Bound(TaskEnvironment environment, Holds holds) {}
+    private final WorkerEnvironment worker;
 
-    /** Restores the thread's previous environment when it is closed. */
-    public interface Binding extends AutoCloseable {
-        @Override
-        void close();
-    }
-
-    private static final class OfProcess {
-        static final TaskEnvironment ENVIRONMENT = new TaskEnvironment(Provisions.ofThisProcess());
-    }
-
-    private final Provisions given;
-    private final IntSupplier idleSlots;
-
-    /**
-     * Creates an environment that reports all slots but one as idle. This constructor is intended for runtime
-     * implementations.
-     */
-    public TaskEnvironment(Provisions given) {
-        this(given, () -> given.limits().slots() - 1);
-    }
-
-    /**
-     * Creates an environment that obtains the number of idle slots from a supplier. This constructor is intended for
-     * runtime implementations.
-     */
-    public TaskEnvironment(Provisions given, IntSupplier idleSlots) {
-        this.given = given;
-        this.idleSlots = idleSlots;
+    private TaskEnvironment(WorkerEnvironment worker) {
+        this.worker = worker;
     }
 
     /**
@@ -53,32 +22,7 @@ public final class TaskEnvironment {
      * memory, and access to all files.
      */
     public static TaskEnvironment current() {
-        Bound bound = BOUND.get();
-        return bound == null ? OfProcess.ENVIRONMENT : bound.environment();
-    }
-
-    /**
-     * Makes this environment current in the calling thread until the binding is closed. Use this method in threads that
-     * a task starts.
-     */
-    public Binding bind() {
-        return bind(new Holds());
-    }
-
-    /**
-     * Binds this environment like {@link #bind()}, and tracks the blobs that the thread creates or receives in
-     * {@code holds}. This method is intended for runtime implementations.
-     */
-    public Binding bind(Holds holds) {
-        Bound before = BOUND.get();
-        BOUND.set(new Bound(this, holds));
-        return () -> BOUND.set(before);
-    }
-
-    /** Returns the blob references of the calling thread. This method is intended for runtime implementations. */
-    public static Holds holds() {
-        Bound bound = BOUND.get();
-        return bound == null ? new Holds() : bound.holds();
+        return new TaskEnvironment(WorkerEnvironment.current());
     }
 
     /**
@@ -86,16 +30,7 @@ public final class TaskEnvironment {
      * removed when the worker stops or, after a crash, when the next worker starts.
      */
     public Path scratch() {
-        return given.scratch();
-    }
-
-    /**
-     * Returns the path or URL of a durable directory in the checkpoint store, which all workers share. A collection
-     * that writes a file there is responsible for deleting it. In an inline session, the directory lasts only as long
-     * as the process.
-     */
-    public String stateFolder() {
-        return given.stateFolder();
+        return worker.scratch();
     }
 
     /**
@@ -103,29 +38,12 @@ public final class TaskEnvironment {
      * {@code akkord.worker.working-memory}.
      */
     public long workingMemory() {
-        return given.limits().workingMemory();
+        return worker.workingMemory();
     }
 
     /** Returns the number of operations that the worker can run concurrently. */
     public int slots() {
-        return given.limits().slots();
-    }
-
-    /**
-     * Returns the number of slots that are currently idle. An operation may use that many extra threads, but the slots
-     * are not reserved for it. For a task with {@linkplain TaskOptions#withSlots several slots}, the number includes
-     * all but one of its own.
-     */
-    public int idleSlots() {
-        return idleSlots.getAsInt();
-    }
-
-    /**
-     * Returns the absolute directories and URLs under which collections may read and write, as set by
-     * {@code akkord.files.allow}. The entry {@code *} allows all locations.
-     */
-    public List<String> allowedFiles() {
-        return given.limits().allowedFiles();
+        return worker.slots();
     }
 
     /**
@@ -133,19 +51,6 @@ public final class TaskEnvironment {
      * first use, and the worker closes the instance at shutdown.
      */
     public <T extends AutoCloseable> T shared(Class<T> type, Supplier<T> maker) {
-        return given.shared(type, maker);
-    }
-
-    /**
-     * Reports that an operation has spilled the given number of bytes to disk for lack of working memory. The worker
-     * mentions spills in its log.
-     */
-    public void spilled(long bytes) {
-        given.spilled(bytes);
-    }
-
-    /** Returns the total number of bytes that have been {@linkplain #spilled spilled} since the worker started. */
-    public long spilledBytes() {
-        return given.spilledBytes();
+        return worker.shared(type, maker);
     }
 }

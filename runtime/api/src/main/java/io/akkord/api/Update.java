@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.Awaited;
 import io.akkord.api.internal.Updates;
 import io.akkord.api.internal.WorkflowSession;
 import java.util.List;

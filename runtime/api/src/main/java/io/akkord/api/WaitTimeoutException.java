@@ -13,21 +13,15 @@ public final class WaitTimeoutException extends AkkordException {
         super(message);
     }
 
-    /**
-     * Creates the exception for a timeout of {@link Session#compute(Task, Duration)}. This method is intended for
-     * runtime implementations.
-     */
-    public static WaitTimeoutException ofCall(GraphId graph, Duration limit) {
+    /** Creates the exception for a timeout of {@link Session#compute(Task, Duration)}. */
+    static WaitTimeoutException ofCall(GraphId graph, Duration limit) {
         return new WaitTimeoutException("graph " + graph + " had no result within " + limit
                 + " and is cancelled; increase the timeout, or use submit so that the graph continues"
                 + " without its caller");
     }
 
-    /**
-     * Creates the exception for a timeout of a future whose task keeps running. This method is intended for runtime
-     * implementations.
-     */
-    public static WaitTimeoutException ofTask(String key, Duration limit) {
+    /** Creates the exception for a timeout of a future whose task keeps running. */
+    static WaitTimeoutException ofTask(String key, Duration limit) {
         return new WaitTimeoutException(
                 "task " + key + " was not done within " + limit + " and keeps running; wait again, or cancel it");
     }

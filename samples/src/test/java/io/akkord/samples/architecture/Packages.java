@@ -35,10 +35,11 @@ final class Packages {
         return use.getTargetClass().getBaseComponentType().getPackageName();
     }
 
+    /** An API package and its package {@code internal} are two halves of one, so the latter may use the former. */
     private void addUse(Dependency use) {
         String user = use.getOriginClass().getPackageName();
         String used = usedPackage(use);
-        if (names.contains(used) && !used.equals(user)) {
+        if (names.contains(used) && !used.equals(user) && !user.equals(used + ".internal")) {
             uses.computeIfAbsent(user, any -> new TreeMap<>())
                     .putIfAbsent(
                             used,

@@ -48,6 +48,11 @@ public final class Project {
                 .map(file -> SOURCE_FILES.get(element.getPackageName().replace('.', '/') + "/" + file));
     }
 
+    /** Returns the path of a file such as {@code io/akkord/api/Task.java}. */
+    public static Path sourceOf(String file) {
+        return ROOT.resolve(SOURCE_FILES.get(file)).resolve(SOURCES).resolve(file);
+    }
+
     private static Map<String, String> sourceFiles() {
         Map<String, String> modules = new TreeMap<>();
         for (String module : MODULES) {

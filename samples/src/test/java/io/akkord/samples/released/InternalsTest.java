@@ -3,7 +3,18 @@ package io.akkord.samples.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import io.akkord.api.Task;
+import io.akkord.samples.architecture.Project;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Users can tell the API from internals, by the name of a package and by the Javadoc. */
@@ -23,10 +34,101 @@ class InternalsTest {
     }
 
     @Test
-    void theJavadocLeavesOutExactlyTheTypesThatAreMarkedInternal() {
-        assertThat(PublicSurface.readFromPom("sourceFileExcludes"))
-                .as("the list sourceFileExcludes of the Javadoc plugin in the root pom.xml")
-                .containsExactlyInAnyOrderElementsOf(PublicSurface.INTERNAL);
+    void noSignatureOfTheApiNamesAnInternalType() {
+        assertThat(names(PublicSurface.openMembers().filter(member -> !PublicSurface.namesOnlyApi(member))))
+                .as("make the member package-private, and reach it as Access describes")
+                .isSubsetOf(
+                        // Stored graphs fix the components of these records, whose constructors and accessors must be
+                        // public.
+                        "Boosting.new",
+                        "Boosting.growth",
+                        "Boosting.options",
+                        "Dataset.new",
+                        "Dataset.partitions",
+                        "Dataset.traits",
+                        "Forest.new",
+                        "Forest.growth",
+                        "Jdbc.new",
+                        "Jdbc.database",
+                        "RollingFiles.new",
+                        "RollingFiles.format",
+                        "RollingFiles.partitioning",
+                        "Svm.new",
+                        "Svm.solver",
+                        "TreeModel.new",
+                        "TreeModel.details",
+                        "TreeModel.trees",
+                        // The builders of old graphs use these.
+                        "LogisticRegression.model",
+                        "Task.before",
+                        "Task.former",
+                        "TreeModel.joined",
+                        // The tools reach a cluster through this method.
+                        "ClusterAccess.admin");
+    }
+
+    @Test
+    void noCommentOfTheApiSaysThatSomethingIsOnlyForTheRuntime() {
+        Pattern excuse = Pattern.compile("public[\\s*]+only|intended[\\s*]+for[\\s*]+(runtime|libraries|use|Akkord)");
+        assertThat(PublicSurface.types()
+                        .filter(type -> type.getEnclosingClass() == null)
+                        .map(type -> type.getName().replace('.', '/') + ".java")
+                        .filter(file -> excuse.matcher(source(file)).find()))
+                .as("make it package-private, and mark an operation @WorkerCallable")
+                // The builders of old graphs use members of these.
+                .isSubsetOf(
+                        "io/akkord/api/Task.java",
+                        "io/akkord/learn/linear/LogisticRegression.java",
+                        "io/akkord/learn/svm/LinearSvm.java",
+                        "io/akkord/learn/tree/TreeModel.java");
+    }
+
+    @Test
+    void nothingIsDeprecated() {
+        assertThat(Stream.concat(
+                                PublicSurface.types(),
+                                PublicSurface.openMembers().map(AnnotatedElement.class::cast))
+                        .filter(each -> each.isAnnotationPresent(Deprecated.class)))
+                .isEmpty();
+    }
+
+    @Test
+    void aMethodThatIsNamedLikeAWriteReturnsNoTask() {
+        assertThat(names(PublicSurface.openMembers()
+                        .filter(member -> member.getName().matches("(save|write|replace)([A-Z].*)?"))
+                        .filter(member -> member instanceof Method method
+                                && method.getGenericReturnType().getTypeName().contains(Task.class.getName() + "<"))))
+                .containsExactlyInAnyOrder(
+                        // A program reaches this through tasks().
+                        "BagTasks.write",
+                        // These are hidden, and stay for code that is stored with graphs.
+                        "ImageBag.save",
+                        "LargeImages.save",
+                        "NumpyFiles.saveStack",
+                        "ZarrArrays.save");
+    }
+
+    @Test
+    void allOptionsStartFromDefault() {
+        assertThat(PublicSurface.types()
+                        .filter(type -> !type.isInterface() && type.getName().endsWith("Options")))
+                .isNotEmpty()
+                .allSatisfy(type -> assertThat(type).hasDeclaredFields("DEFAULT"));
+    }
+
+    private static List<String> names(Stream<Member> members) {
+        return members.map(member -> member.getDeclaringClass().getSimpleName() + "."
+                        + (member instanceof Constructor<?> ? "new" : member.getName()))
+                .distinct()
+                .toList();
+    }
+
+    private static String source(String file) {
+        try {
+            return Files.readString(Project.sourceOf(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Whether the package belongs to a library that users import from, such as {@code io.akkord.table}. */

@@ -2,7 +2,6 @@ package io.akkord.samples.released;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.akkord.api.Experimental;
-import io.akkord.api.Internal;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -25,11 +24,6 @@ public final class PublicSurface {
 
     /** Whole packages, and single classes of others. */
     private static final Set<String> RELEASED = readFromPom("sourceFileIncludes");
-
-    static final Set<String> INTERNAL = Classes.all()
-            .filter(type -> type.isAnnotatedWith(Internal.class))
-            .map(JavaClass::getName)
-            .collect(Collectors.toSet());
 
     /** The name of one of our classes. It never ends with a dot, so the dots of varargs are not taken for a part of it. */
     private static final Pattern OURS = Pattern.compile("io\\.akkord(?:\\.[\\w$]+)+");
@@ -62,18 +56,31 @@ public final class PublicSurface {
 
     static Collection<String> lines() {
         Collection<String> lines = new TreeSet<>();
-        Classes.all()
-                .filter(type -> isReleased(type.getName()))
-                .map(JavaClass::reflect)
-                .filter(PublicSurface::isReachable)
-                .forEach(type -> describe(type, lines));
+        types().forEach(type -> describe(type, lines));
         return lines;
+    }
+
+    /** The public and protected members of the API, including experimental ones. */
+    static Stream<Member> openMembers() {
+        return types().flatMap(PublicSurface::members)
+                .filter(member -> isOpen(member.getModifiers()) && !member.isSynthetic());
+    }
+
+    static Stream<Class<?>> types() {
+        return Classes.all()
+                .filter(type -> isReleased(type.getName()))
+                .<Class<?>>map(JavaClass::reflect)
+                .filter(PublicSurface::isReachable);
+    }
+
+    static boolean namesOnlyApi(Member member) {
+        return OURS.matcher(signature(member)).results().allMatch(each -> isReleased(each.group()));
     }
 
     public static boolean isReleased(String name) {
         String outermost = name.replaceFirst("\\$.*", "");
         String folder = outermost.substring(0, outermost.lastIndexOf('.'));
-        return (RELEASED.contains(outermost) || RELEASED.contains(folder)) && !INTERNAL.contains(outermost);
+        return RELEASED.contains(outermost) || RELEASED.contains(folder);
     }
 
     private static boolean isReachable(Class<?> type) {
@@ -104,8 +111,8 @@ public final class PublicSurface {
                 .filter(member -> isOpen(member.getModifiers()) && !member.isSynthetic())
                 .filter(member -> !OF_EVERY_OBJECT.contains(member.getName()))
                 .filter(member -> !((AnnotatedElement) member).isAnnotationPresent(Experimental.class))
+                .filter(PublicSurface::namesOnlyApi)
                 .map(PublicSurface::signature)
-                .filter(signature -> OURS.matcher(signature).results().allMatch(each -> isReleased(each.group())))
                 .forEach(signature -> lines.add(name + ": " + signature));
     }
 

@@ -3,7 +3,7 @@ package io.akkord.samples.sweeps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.TestSession;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.bag.Bags;
 import io.akkord.image.Image;
@@ -41,7 +41,7 @@ class ImageStreamsTest {
         network = Path.of(Colours.saveIn(folder.toString()));
         Files.write(network, Colours.network(folder.getFileName().toString()));
         try (Provisions client = new Provisions(folder, new Provisions.Limits(1 << 20, 1, List.of("*")), bytes -> {});
-                TaskEnvironment.Binding bound = new TaskEnvironment(client).bind()) {
+                WorkerEnvironment.Binding bound = new WorkerEnvironment(client).bind()) {
             model = Colours.load(network.toString());
         }
     }

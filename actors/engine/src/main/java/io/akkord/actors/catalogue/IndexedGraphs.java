@@ -2,6 +2,7 @@ package io.akkord.actors.catalogue;
 
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.core.catalogue.Catalogue;
 import io.akkord.core.catalogue.CatalogueState;
 import io.akkord.persistence.chain.ChainPosition;
@@ -88,7 +89,7 @@ final class IndexedGraphs {
 
     private void add(String key, IndexedState state) {
         unmatched.remove(GraphHistories.idOfKey(key));
-        String graph = GraphId.ofKey(key).value();
+        String graph = ApiAccess.INSTANCE.graphIdOfKey(key).value();
         if (state.isEnded()) {
             ended.add(Map.entry(graph, new CatalogueState.Closed(state.name().intern(), state.endedMillis())));
         } else {

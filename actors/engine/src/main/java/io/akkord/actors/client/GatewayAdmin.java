@@ -8,7 +8,7 @@ import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.core.access.Pass;
 import io.akkord.core.access.Right;
 import io.akkord.core.admin.GraphPage;

@@ -11,6 +11,7 @@ import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.api.internal.concurrent.Stages;
 import io.akkord.core.admin.GraphListing;
@@ -130,8 +131,8 @@ public final class GraphDirectory {
             clear();
             catalogued().map(GraphId::new).forEach(outdated::add);
         }
-        changes.kept().stream().map(GraphId::ofKey).forEach(outdated::add);
-        changes.gone().stream().map(GraphId::ofKey).forEach(this::remove);
+        changes.kept().stream().map(ApiAccess.INSTANCE::graphIdOfKey).forEach(outdated::add);
+        changes.gone().stream().map(ApiAccess.INSTANCE::graphIdOfKey).forEach(this::remove);
         isInStep = true;
     }
 

@@ -1,8 +1,8 @@
 package io.akkord.actors.measure;
 
-import io.akkord.api.StandingGraphs;
-import io.akkord.api.StreamFigures;
 import io.akkord.api.internal.RowCount;
+import io.akkord.api.internal.StandingGraphs;
+import io.akkord.api.internal.StreamFigures;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.serialization.ActorRecipient;
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.core.outbox.OutboxDelivery;
 import io.akkord.core.outbox.OutboxRequest;
 import io.akkord.core.protocol.ClientReply;
@@ -62,7 +63,7 @@ record OutboxCourier(ActorSystem<?> system, ActorRef<GatewayCommand> gateway, Jo
     /** Nothing is sent under an expired claim, because the graph may have been started and deleted meanwhile. */
     private CompletionStage<OutboxDelivery> sendFrom(
             int part, OutboxTable.Claim row, OutboxRequest request, long expiry) {
-        GraphId graph = GraphId.ofKey(row.graphKey());
+        GraphId graph = ApiAccess.INSTANCE.graphIdOfKey(row.graphKey());
         Duration left = Duration.ofNanos(expiry - System.nanoTime());
         if (left.toMillis() <= 0) {
             return CompletableFuture.completedStage(OutboxDelivery.UNANSWERED);

@@ -1,6 +1,6 @@
 package io.akkord.actors.worker;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.core.worker.slots.Bundle;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.Outcome;
@@ -78,8 +78,8 @@ public final class BodyRun extends TaskRun implements TaskCarrier {
 
     @Override
     protected @Nullable Object run() throws Throwable {
-        try (TaskEnvironment.Binding given = execution.bind(host.environment());
-                TaskEnvironment.Binding described = new SlotTask(this).bind();
+        try (WorkerEnvironment.Binding given = execution.bind(host.environment());
+                WorkerEnvironment.Binding described = new SlotTask(this).bind();
                 TaskOutput.Binding output = host.monitor().watch(this)) {
             if (isFresh()) {
                 runTasks();

@@ -12,8 +12,8 @@ import io.akkord.actors.statistics.ObservedWorker;
 import io.akkord.actors.statistics.WorkerMetrics;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.JournalPositions;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.api.internal.memory.RunningTask;
@@ -88,7 +88,7 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
     private final SpaceGauge space;
     private final Provisions provisions;
     private final JournalPositions positions;
-    private final TaskEnvironment environment;
+    private final WorkerEnvironment environment;
     private final List<WorkerDeath> foundDead;
     private final ExecutingFile executing;
     private final TransferServer transferServer;
@@ -136,7 +136,7 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
                 () -> storeWaits().repeat("", this::stateFolder));
         provisions.shared(DiskReserve.class, () -> reserve);
         this.positions = provisions.shared(JournalPositions.class, JournalPositions::new);
-        this.environment = new TaskEnvironment(provisions, this::idleSlots);
+        this.environment = new WorkerEnvironment(provisions, this::idleSlots);
         this.space = settings.storage().spaceBeside(settings.storage().spill());
         this.transferServer = TransferChannel.serve(settings.transfer(), new ServedResults(results, storedInputs()));
         this.transferClient = TransferChannel.client(settings.transfer().handshake());
@@ -214,7 +214,7 @@ public final class WorkerHost extends Worker implements ObservedWorker, AutoClos
     }
 
     @Override
-    protected TaskEnvironment environment() {
+    protected WorkerEnvironment environment() {
         return environment;
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.actors.measure.TransferTally;
 import io.akkord.actors.node.TransferChannel;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.message.WorkerAddress;
 import io.akkord.execution.allow.AllowList;
@@ -83,7 +83,7 @@ class RelayTest {
 
         CompletableFuture<Boolean> gets(Model expected, Worker holder) {
             FetchTarget target =
-                    new FetchTarget("g", codec, store, checkpoints, TaskEnvironment.current(), new TransferTally());
+                    new FetchTarget("g", codec, store, checkpoints, WorkerEnvironment.current(), new TransferTally());
             WorkerAddress address = new WorkerAddress(0, holder.id, 0, "", HOST, holder.server.port());
             return new ResultArrival(target, 0)
                     .fetch(client, address, new Relay(id, HOST, server.port()))

@@ -23,10 +23,11 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
-import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.GraphFeature;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.execution.checkpoint.CheckpointStore;
@@ -105,7 +106,8 @@ class PrunedNamesTest {
     /** Stores a record as pruning does, for a graph without a history. */
     private static void keepName(GraphIndex index, StoredName name) {
         JournalEntry event = JournalEntry.of(1, new JournalRecord(new byte[] {1}), 0);
-        List<Tombstone> graph = List.of(new Tombstone(GraphId.ofKey(name.key()), event, Optional.of(name), false));
+        List<Tombstone> graph =
+                List.of(new Tombstone(ApiAccess.INSTANCE.graphIdOfKey(name.key()), event, Optional.of(name), false));
         assertThat(Results.await(index.giveUp(graph))).hasSize(1);
         Results.await(index.forget(graph));
     }

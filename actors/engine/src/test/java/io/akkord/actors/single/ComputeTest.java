@@ -14,8 +14,8 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.api.ShardingStrategy;
 import io.akkord.api.Task;
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.WorkerEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -310,7 +310,7 @@ class ComputeTest {
 
     static int idleSlotsAfterASubtask() {
         Session.current().compute(Task.call(Ops::square, 2L));
-        return TaskEnvironment.current().idleSlots();
+        return WorkerEnvironment.current().idleSlots();
     }
 
     @Test

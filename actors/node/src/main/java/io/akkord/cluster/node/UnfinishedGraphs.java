@@ -4,7 +4,7 @@ import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.SettingsReader;
 import io.akkord.execution.log.Notice;

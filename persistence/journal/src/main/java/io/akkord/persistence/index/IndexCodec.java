@@ -2,6 +2,7 @@ package io.akkord.persistence.index;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.QueryLabel;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
@@ -86,7 +87,7 @@ public final class IndexCodec {
     public static NameRecord decode(StoredName stored) {
         try {
             PackedReader in = checked(stored.key(), stored.endedMillis(), stored.record());
-            GraphStatus status = status(in, GraphId.ofKey(stored.key()));
+            GraphStatus status = status(in, ApiAccess.INSTANCE.graphIdOfKey(stored.key()));
             SubmissionHash content = new SubmissionHash(in.fixedLong(), in.fixedLong());
             Optional<Provenance> provenance = provenance(in);
             Optional<Map<String, Output>> outputs = in.oneByte() == 0 ? Optional.empty() : Optional.of(outputs(in));

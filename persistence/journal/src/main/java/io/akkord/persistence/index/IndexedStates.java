@@ -1,6 +1,6 @@
 package io.akkord.persistence.index;
 
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.chain.RecordDecoder;

@@ -1,6 +1,7 @@
 package io.akkord.persistence.store;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ApiAccess;
 
 /** The persistence ids under which a journal keeps the histories of graphs. */
 public final class GraphHistories {
@@ -30,7 +31,7 @@ public final class GraphHistories {
 
     /** The graph of a persistence id that {@link #isGraph is a graph's}. */
     public static GraphId graphOf(String persistenceId) {
-        return GraphId.ofKey(keyOf(persistenceId));
+        return ApiAccess.INSTANCE.graphIdOfKey(keyOf(persistenceId));
     }
 
     /** As {@link #graphOf}, but only the graph's key. */

@@ -32,6 +32,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
@@ -134,7 +135,8 @@ class LevelDbJournalTest {
     /** Stores a record as pruning does, for a graph without a history. */
     private static void keepName(GraphIndex index, StoredName name) {
         JournalEntry event = JournalEntry.of(1, new JournalRecord(new byte[] {1}), 0);
-        List<Tombstone> graph = List.of(new Tombstone(GraphId.ofKey(name.key()), event, Optional.of(name), false));
+        List<Tombstone> graph =
+                List.of(new Tombstone(ApiAccess.INSTANCE.graphIdOfKey(name.key()), event, Optional.of(name), false));
         assertThat(Results.await(index.giveUp(graph))).hasSize(1);
         Results.await(index.forget(graph));
     }

@@ -1,7 +1,7 @@
 package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.execution.checkpoint.CodeFiles;
 import io.akkord.execution.checkpoint.StateFiles;
 import io.akkord.execution.checkpoint.StoreLocation;

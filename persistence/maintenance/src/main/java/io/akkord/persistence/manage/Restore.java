@@ -1,6 +1,7 @@
 package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.persistence.leveldb.LevelDbVersion;
@@ -77,7 +78,7 @@ public final class Restore {
                 files.add(program.getValue(), List.of(program.getKey()));
             }
             files.all().forEach(file -> file.storeIn(checkpoints));
-            backup.forEachName(name -> edit.name(GraphId.ofKey(name.key()), Optional.of(name)));
+            backup.forEachName(name -> edit.name(ApiAccess.INSTANCE.graphIdOfKey(name.key()), Optional.of(name)));
             outbox.restore(Optional.ofNullable(database));
             edit.apply();
             return backup.persistenceIds().stream()

@@ -1,6 +1,7 @@
 package io.akkord.persistence.manage;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.execution.checkpoint.CheckpointException;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.StoreLocation;
@@ -49,7 +50,8 @@ public record StoredResults(StoreLocation checkpoints, GraphId graph) {
         for (String line : Files.readAllLines(file)) {
             String[] words = line.split(" ");
             all.add(new StoredResults(
-                    new StoreLocation(URLDecoder.decode(words[1], StandardCharsets.UTF_8)), GraphId.ofKey(words[0])));
+                    new StoreLocation(URLDecoder.decode(words[1], StandardCharsets.UTF_8)),
+                    ApiAccess.INSTANCE.graphIdOfKey(words[0])));
         }
         all.forEach(StoredResults::delete);
         Files.delete(file);

@@ -2,7 +2,7 @@ package io.akkord.persistence.verify;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;

@@ -1,8 +1,8 @@
 package io.akkord.persistence.verify;
 
 import io.akkord.api.GraphStatus;
-import io.akkord.api.StandingGraphs;
-import io.akkord.api.StreamFigures;
+import io.akkord.api.internal.StandingGraphs;
+import io.akkord.api.internal.StreamFigures;
 import io.akkord.api.internal.stream.StreamDetails;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.execution.checkpoint.CheckpointStore;

@@ -1,6 +1,7 @@
 package io.akkord.persistence.outbox;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.scratch.Fsync;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
@@ -48,7 +49,7 @@ public record OutboxBackup(Path folder) {
         Map<String, GraphId> programs = new TreeMap<>();
         for (Path file : files()) {
             OutboxRow row = read(file);
-            row.program().ifPresent(hash -> programs.put(hash, GraphId.ofKey(row.graphKey())));
+            row.program().ifPresent(hash -> programs.put(hash, ApiAccess.INSTANCE.graphIdOfKey(row.graphKey())));
         }
         return programs;
     }

@@ -1,6 +1,7 @@
 package io.akkord.persistence.outbox;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.execution.outbox.OutboxWriter;
 import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
@@ -122,7 +123,7 @@ public record OutboxTable(IndexTables tables) {
                 (table, connection) -> table.tables.query(
                         connection,
                         "SELECT DISTINCT graph_key FROM %s.outbox WHERE NOT refused",
-                        row -> GraphId.ofKey(row.getString(1)).value()));
+                        row -> ApiAccess.INSTANCE.graphIdOfKey(row.getString(1)).value()));
     }
 
     /** Returns the hashes of the uploaded programs that requests need. A refused one counts, because it can be retried. */
@@ -166,7 +167,7 @@ public record OutboxTable(IndexTables tables) {
                 "SELECT id, graph_key, is_signal, created, refused, problem FROM %s.outbox ORDER BY id",
                 row -> new Entry(
                         row.getLong(1),
-                        GraphId.ofKey(row.getString(2)),
+                        ApiAccess.INSTANCE.graphIdOfKey(row.getString(2)),
                         row.getBoolean(3),
                         row.getTimestamp(4).toInstant(),
                         row.getBoolean(5),

@@ -2,6 +2,7 @@ package io.akkord.persistence.postgres;
 
 import akka.actor.typed.ActorSystem;
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.Redaction;
 import io.akkord.persistence.postgres.JournalPool.Work;
 import io.akkord.persistence.store.GraphHistories;
@@ -178,7 +179,7 @@ public final class PostgresIndex implements GraphIndex {
         String[] keys = graphs.stream().map(GraphId::key).toArray(String[]::new);
         String[] histories = graphs.stream().map(GraphHistories::idOf).toArray(String[]::new);
         IndexTables.Row<Map.Entry<GraphId, byte[]>> reader =
-                row -> Map.entry(GraphId.ofKey(row.getString(1)), row.getBytes(2));
+                row -> Map.entry(ApiAccess.INSTANCE.graphIdOfKey(row.getString(1)), row.getBytes(2));
         return run(connection -> tables.query(connection, RESTING, reader, keys, histories).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }

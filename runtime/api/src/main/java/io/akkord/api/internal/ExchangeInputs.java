@@ -12,6 +12,10 @@ import java.util.function.BiFunction;
  * compact form}, one part of an exchange stands for that part of all its producers.
  */
 public final class ExchangeInputs extends AbstractList<Task<?>> {
+
+    /** A flag in a part index that requires the part to be the last part of its result. */
+    public static final int LAST_PART = 1 << 30;
+
     private final List<Task<?>> compact;
     private final BiFunction<Task<?>, Integer, Task<?>> select;
 

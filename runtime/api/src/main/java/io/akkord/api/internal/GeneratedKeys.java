@@ -1,6 +1,5 @@
 package io.akkord.api.internal;
 
-import io.akkord.api.CurrentSession;
 import io.akkord.api.Session;
 
 /**

@@ -1,6 +1,5 @@
 package io.akkord.api.internal;
 
-import io.akkord.api.TaskCodec;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

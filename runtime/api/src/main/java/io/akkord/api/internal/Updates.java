@@ -1,7 +1,6 @@
 package io.akkord.api.internal;
 
 import io.akkord.api.AkkordException;
-import io.akkord.api.Awaited;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Session;

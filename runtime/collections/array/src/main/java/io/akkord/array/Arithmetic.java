@@ -1,5 +1,7 @@
 package io.akkord.array;
 
+import static io.akkord.array.ArrayOperand.nodeOf;
+
 import io.akkord.array.internal.expr.Expressions;
 import io.akkord.array.internal.expr.Node;
 import io.akkord.array.internal.tile.Op;
@@ -17,12 +19,17 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
 
     /** Returns the elementwise sum of this array and a floating-point scalar. */
     default Chunked plus(double number) {
-        return binary(Op.ADD, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.ADD,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns the elementwise sum of this array and an integer scalar. */
     default Chunked plus(long number) {
-        return binary(Op.ADD, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.ADD,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns the result of subtracting another array from this array elementwise. */
@@ -32,12 +39,17 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
 
     /** Returns the result of subtracting a floating-point scalar from this array elementwise. */
     default Chunked minus(double number) {
-        return binary(Op.SUBTRACT, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.SUBTRACT,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns the result of subtracting an integer scalar from this array elementwise. */
     default Chunked minus(long number) {
-        return binary(Op.SUBTRACT, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.SUBTRACT,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /**
@@ -50,12 +62,17 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
 
     /** Returns the elementwise product of this array and a floating-point scalar. */
     default Chunked times(double number) {
-        return binary(Op.MULTIPLY, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.MULTIPLY,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns the elementwise product of this array and an integer scalar. */
     default Chunked times(long number) {
-        return binary(Op.MULTIPLY, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.MULTIPLY,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns the result of dividing this array by another array elementwise, using floating-point division. */
@@ -67,12 +84,17 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
      * Returns the result of dividing this array by a floating-point scalar elementwise, using floating-point division.
      */
     default Chunked dividedBy(double number) {
-        return binary(Op.DIVIDE, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.DIVIDE,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns the result of dividing this array by an integer scalar elementwise, using floating-point division. */
     default Chunked dividedBy(long number) {
-        return binary(Op.DIVIDE, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.DIVIDE,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /**
@@ -88,7 +110,9 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
      * division by 0 yields 0.
      */
     default Chunked floorDividedBy(double number) {
-        return binary(Op.FLOOR_DIVIDE, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.FLOOR_DIVIDE,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /**
@@ -96,7 +120,10 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
      * 0 yields 0.
      */
     default Chunked floorDividedBy(long number) {
-        return binary(Op.FLOOR_DIVIDE, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.FLOOR_DIVIDE,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /**
@@ -112,7 +139,9 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
      * of the divisor.
      */
     default Chunked mod(double number) {
-        return binary(Op.MOD, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.MOD,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /**
@@ -120,7 +149,10 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
      * divisor.
      */
     default Chunked mod(long number) {
-        return binary(Op.MOD, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.MOD,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns this array raised elementwise to the power of another array. */
@@ -130,12 +162,17 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
 
     /** Returns this array raised elementwise to the power of a floating-point scalar. */
     default Chunked power(double number) {
-        return binary(Op.POWER, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.POWER,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns this array raised elementwise to the power of an integer scalar. */
     default Chunked power(long number) {
-        return binary(Op.POWER, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.POWER,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns the elementwise minimum of this array and another array, propagating NaN. */
@@ -145,12 +182,17 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
 
     /** Returns the elementwise minimum of this array and a floating-point scalar, propagating NaN. */
     default Chunked minimum(double number) {
-        return binary(Op.MINIMUM, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.MINIMUM,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns the elementwise minimum of this array and an integer scalar, propagating NaN. */
     default Chunked minimum(long number) {
-        return binary(Op.MINIMUM, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.MINIMUM,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns the elementwise maximum of this array and another array, propagating NaN. */
@@ -160,12 +202,17 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
 
     /** Returns the elementwise maximum of this array and a floating-point scalar, propagating NaN. */
     default Chunked maximum(double number) {
-        return binary(Op.MAXIMUM, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.MAXIMUM,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns the elementwise maximum of this array and an integer scalar, propagating NaN. */
     default Chunked maximum(long number) {
-        return binary(Op.MAXIMUM, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.MAXIMUM,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns a boolean array that is true where this array is less than another array. */
@@ -175,12 +222,17 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
 
     /** Returns a boolean array that is true where this array is less than a floating-point scalar. */
     default Chunked less(double number) {
-        return binary(Op.LESS, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.LESS,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns a boolean array that is true where this array is less than an integer scalar. */
     default Chunked less(long number) {
-        return binary(Op.LESS, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.LESS,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns a boolean array that is true where this array is less than or equal to another array. */
@@ -190,12 +242,17 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
 
     /** Returns a boolean array that is true where this array is less than or equal to a floating-point scalar. */
     default Chunked lessEqual(double number) {
-        return binary(Op.LESS_EQUAL, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.LESS_EQUAL,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns a boolean array that is true where this array is less than or equal to an integer scalar. */
     default Chunked lessEqual(long number) {
-        return binary(Op.LESS_EQUAL, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.LESS_EQUAL,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns a boolean array that is true where this array is greater than another array. */
@@ -205,12 +262,17 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
 
     /** Returns a boolean array that is true where this array is greater than a floating-point scalar. */
     default Chunked greater(double number) {
-        return binary(Op.GREATER, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.GREATER,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns a boolean array that is true where this array is greater than an integer scalar. */
     default Chunked greater(long number) {
-        return binary(Op.GREATER, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.GREATER,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns a boolean array that is true where this array is greater than or equal to another array. */
@@ -220,12 +282,17 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
 
     /** Returns a boolean array that is true where this array is greater than or equal to a floating-point scalar. */
     default Chunked greaterEqual(double number) {
-        return binary(Op.GREATER_EQUAL, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.GREATER_EQUAL,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns a boolean array that is true where this array is greater than or equal to an integer scalar. */
     default Chunked greaterEqual(long number) {
-        return binary(Op.GREATER_EQUAL, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.GREATER_EQUAL,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns a boolean array that is true where this array is equal to another array. */
@@ -235,12 +302,17 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
 
     /** Returns a boolean array that is true where this array is equal to a floating-point scalar. */
     default Chunked equalTo(double number) {
-        return binary(Op.EQUAL, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.EQUAL,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns a boolean array that is true where this array is equal to an integer scalar. */
     default Chunked equalTo(long number) {
-        return binary(Op.EQUAL, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.EQUAL,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns a boolean array that is true where this array is not equal to another array. */
@@ -250,12 +322,17 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
 
     /** Returns a boolean array that is true where this array is not equal to a floating-point scalar. */
     default Chunked notEqualTo(double number) {
-        return binary(Op.NOT_EQUAL, Expressions.scalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.NOT_EQUAL,
+                Expressions.scalar(number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns a boolean array that is true where this array is not equal to an integer scalar. */
     default Chunked notEqualTo(long number) {
-        return binary(Op.NOT_EQUAL, Expressions.wholeScalar(number, node().chunks(), node().dtype()));
+        return binary(
+                Op.NOT_EQUAL,
+                Expressions.wholeScalar(
+                        number, nodeOf(this).chunks(), nodeOf(this).dtype()));
     }
 
     /** Returns the elementwise AND, which is bitwise for integers and logical for booleans. */
@@ -298,7 +375,7 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
 
     /** Returns the matrix product of this array and another array, as defined by {@link Products#matmul}. */
     default Chunked matmul(Chunked other) {
-        return Products.matmul(Chunked.of(node()), other);
+        return Products.matmul(Chunked.of(nodeOf(this)), other);
     }
 
     /** Returns this array with every element clamped to the range from {@code least} to {@code most}. */
@@ -307,6 +384,6 @@ public sealed interface Arithmetic extends ArrayOperand permits Chunked {
     }
 
     private Chunked binary(Op op, Node other) {
-        return Chunked.of(Expressions.binary(Expressions.forBooleans(op, node(), other), node(), other));
+        return Chunked.of(Expressions.binary(Expressions.forBooleans(op, nodeOf(this), other), nodeOf(this), other));
     }
 }

@@ -6,6 +6,7 @@ import io.akkord.array.internal.expr.Node;
 sealed interface ArrayOperand
         permits Arithmetic, Functions, Reducible, Statistics, Indexable, Shapeable, Neighbourhoods {
 
-    /** The expression; for the library's own use. */
-    Node node();
+    static Node nodeOf(ArrayOperand array) {
+        return ((Chunked) array).node();
+    }
 }

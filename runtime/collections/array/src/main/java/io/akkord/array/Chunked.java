@@ -37,13 +37,12 @@ public final class Chunked
         this.node = node;
     }
 
-    /** Wraps an expression node. This method is intended for use within Akkord. */
-    public static Chunked of(Node node) {
+    /** Wraps an expression node. */
+    static Chunked of(Node node) {
         return new Chunked(node);
     }
 
-    @Override
-    public Node node() {
+    Node node() {
         return node;
     }
 

@@ -1,5 +1,7 @@
 package io.akkord.array;
 
+import static io.akkord.array.ArrayOperand.nodeOf;
+
 import io.akkord.api.Session;
 import io.akkord.array.internal.expr.Joining;
 import io.akkord.array.internal.expr.Masking;
@@ -17,11 +19,11 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
 
     /** Returns the part selected by one slice for each leading axis. The remaining axes are kept entirely. */
     default Chunked slice(Slice... slices) {
-        if (slices.length > node().chunks().rank()) {
+        if (slices.length > nodeOf(this).chunks().rank()) {
             throw new IndexOutOfBoundsException("too many indices for array: array is "
-                    + node().chunks().rank() + "-dimensional, but " + slices.length + " were indexed");
+                    + nodeOf(this).chunks().rank() + "-dimensional, but " + slices.length + " were indexed");
         }
-        return Chunked.of(Slicing.slice(node(), List.of(slices)));
+        return Chunked.of(Slicing.slice(nodeOf(this), List.of(slices)));
     }
 
     /**
@@ -31,7 +33,7 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
     default Chunked slice(String text) {
         String[] parts = text.isBlank() ? new String[0] : text.split(",", -1);
         Slice[] slices = new Slice[parts.length];
-        boolean[] dropped = new boolean[node().chunks().rank()];
+        boolean[] dropped = new boolean[nodeOf(this).chunks().rank()];
         for (int axis = 0; axis < parts.length; axis++) {
             boolean single = !parts[axis].contains(":");
             if (axis < dropped.length) {
@@ -54,7 +56,7 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
     }
 
     private Slice one(long index, int axis) {
-        long length = node().chunks().length(axis);
+        long length = nodeOf(this).chunks().length(axis);
         if (index < -length || index >= length) {
             throw new IndexOutOfBoundsException(
                     "index " + index + " is out of bounds for axis " + axis + " with size " + length);
@@ -65,27 +67,27 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
 
     /** Returns the subarray at one index along an axis, with that axis removed. */
     default Chunked at(long index, int axis) {
-        int along = Shapes.axis(axis, node().chunks().rank());
+        int along = Shapes.axis(axis, nodeOf(this).chunks().rank());
         Slice[] slices = new Slice[along + 1];
         Arrays.fill(slices, Slice.all());
         slices[along] = one(index, along);
-        boolean[] dropped = new boolean[node().chunks().rank()];
+        boolean[] dropped = new boolean[nodeOf(this).chunks().rank()];
         dropped[along] = true;
         return Chunked.of(Joining.squeeze(slice(slices).node(), dropped));
     }
 
     /** Returns the elements at the given indices along an axis. Indices may repeat and appear in any order. */
     default Chunked take(long[] indices, int axis) {
-        return Chunked.of(
-                Taking.take(node(), indices, Shapes.axis(axis, node().chunks().rank())));
+        return Chunked.of(Taking.take(
+                nodeOf(this), indices, Shapes.axis(axis, nodeOf(this).chunks().rank())));
     }
 
     /** Returns the elements along an axis whose flags are true. There must be one flag per index. */
     default Chunked take(boolean[] flags, int axis) {
-        int along = Shapes.axis(axis, node().chunks().rank());
-        if (flags.length != node().chunks().length(along)) {
+        int along = Shapes.axis(axis, nodeOf(this).chunks().rank());
+        if (flags.length != nodeOf(this).chunks().length(along)) {
             throw new IndexOutOfBoundsException("boolean index did not match indexed array along axis " + along
-                    + "; size of axis is " + node().chunks().length(along) + " but size of boolean axis is "
+                    + "; size of axis is " + nodeOf(this).chunks().length(along) + " but size of boolean axis is "
                     + flags.length);
         }
         return take(
@@ -106,12 +108,12 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
      */
     default Chunked select(Session session, Chunked mask) {
         requireFlags(mask);
-        if (!Arrays.equals(mask.shape(), node().chunks().shape())) {
+        if (!Arrays.equals(mask.shape(), nodeOf(this).chunks().shape())) {
             throw new IndexOutOfBoundsException("boolean index did not match indexed array; its shape is "
                     + Shapes.text(mask.shape()) + " but the array's is "
-                    + Shapes.text(node().chunks().shape()));
+                    + Shapes.text(nodeOf(this).chunks().shape()));
         }
-        return Chunked.of(node()).flatten().select(session, mask.flatten(), 0);
+        return Chunked.of(nodeOf(this)).flatten().select(session, mask.flatten(), 0);
     }
 
     /**
@@ -122,20 +124,20 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
      */
     default Chunked select(Session session, Chunked mask, int axis) {
         requireFlags(mask);
-        int along = Shapes.axis(axis, node().chunks().rank());
-        if (mask.rank() != 1 || mask.size() != node().chunks().length(along)) {
+        int along = Shapes.axis(axis, nodeOf(this).chunks().rank());
+        if (mask.rank() != 1 || mask.size() != nodeOf(this).chunks().length(along)) {
             throw new IndexOutOfBoundsException("boolean index did not match indexed array along axis " + along
-                    + "; size of axis is " + node().chunks().length(along) + " but shape of boolean index is "
+                    + "; size of axis is " + nodeOf(this).chunks().length(along) + " but shape of boolean index is "
                     + Shapes.text(mask.shape()));
         }
-        int[] lengths = node().chunks().lengths(along);
+        int[] lengths = nodeOf(this).chunks().lengths(along);
         Chunked flags = mask.rechunk(Chunks.of(lengths));
         int[] ones = new int[lengths.length];
         Arrays.fill(ones, 1);
         long[] counts = flags.mapBlocks(Masks::count, DType.LONG, Chunks.of(ones))
                 .compute(session)
                 .longs();
-        return Chunked.of(Masking.select(node(), flags.node(), along, counts));
+        return Chunked.of(Masking.select(nodeOf(this), flags.node(), along, counts));
     }
 
     private static void requireFlags(Chunked mask) {
@@ -147,23 +149,23 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
 
     /** Returns this array reversed along the given axes, or along all axes if none is given. */
     default Chunked flip(int... axes) {
-        boolean[] chosen = Shapes.axes(axes, node().chunks().rank());
+        boolean[] chosen = Shapes.axes(axes, nodeOf(this).chunks().rank());
         List<Slice> slices = new ArrayList<>();
         for (boolean flipped : chosen) {
             slices.add(flipped ? Slice.step(-1) : Slice.all());
         }
-        return Chunked.of(Slicing.slice(node(), slices));
+        return Chunked.of(Slicing.slice(nodeOf(this), slices));
     }
 
     /**
      * Returns this array shifted cyclically along an axis, so that elements that pass the end reappear at the start.
      */
     default Chunked roll(long shift, int axis) {
-        int along = Shapes.axis(axis, node().chunks().rank());
-        long length = node().chunks().length(along);
+        int along = Shapes.axis(axis, nodeOf(this).chunks().rank());
+        long length = nodeOf(this).chunks().length(along);
         long cut = length == 0 ? 0 : Math.floorMod(-shift, length);
         if (cut == 0) {
-            return Chunked.of(node());
+            return Chunked.of(nodeOf(this));
         }
         Node end = part(along, Slice.from(cut));
         return Chunked.of(Joining.concatenate(List.of(end, part(along, Slice.to(cut))), along));
@@ -173,6 +175,6 @@ public sealed interface Indexable extends ArrayOperand permits Chunked {
         Slice[] slices = new Slice[axis + 1];
         Arrays.fill(slices, Slice.all());
         slices[axis] = slice;
-        return Slicing.slice(node(), List.of(slices));
+        return Slicing.slice(nodeOf(this), List.of(slices));
     }
 }

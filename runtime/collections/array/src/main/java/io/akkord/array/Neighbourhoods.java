@@ -1,5 +1,7 @@
 package io.akkord.array;
 
+import static io.akkord.array.ArrayOperand.nodeOf;
+
 import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.array.internal.expr.Joining;
@@ -22,7 +24,8 @@ public sealed interface Neighbourhoods extends ArrayOperand permits Chunked {
      * @param type the element type of the blocks that the operation returns
      */
     default Chunked mapBlocks(Operation1<Block, Block> operation, DType type) {
-        return Chunked.of(Mapping.map(node(), operation, type, node().chunks()));
+        return Chunked.of(
+                Mapping.map(nodeOf(this), operation, type, nodeOf(this).chunks()));
     }
 
     /**
@@ -31,16 +34,16 @@ public sealed interface Neighbourhoods extends ArrayOperand permits Chunked {
      * @param chunks the chunks of the result, which correspond one to one to the input chunks in row-major order
      */
     default Chunked mapBlocks(Operation1<Block, Block> operation, DType type, Chunks chunks) {
-        if (chunks.count() != node().chunks().count()) {
+        if (chunks.count() != nodeOf(this).chunks().count()) {
             throw new IllegalArgumentException("mapBlocks gives "
-                    + node().chunks().count() + " chunks, but " + chunks.count() + " were declared: " + chunks);
+                    + nodeOf(this).chunks().count() + " chunks, but " + chunks.count() + " were declared: " + chunks);
         }
-        return Chunked.of(Mapping.map(node(), operation, type, chunks));
+        return Chunked.of(Mapping.map(nodeOf(this), operation, type, chunks));
     }
 
     /** Returns a lazy array that applies an operation to corresponding chunks of two arrays of the same shape. */
     default Chunked mapBlocks(Operation2<Block, Block, Block> operation, DType type, Chunked other) {
-        return Chunked.of(Mapping.map(node(), other.node(), operation, type));
+        return Chunked.of(Mapping.map(nodeOf(this), other.node(), operation, type));
     }
 
     /**
@@ -55,7 +58,7 @@ public sealed interface Neighbourhoods extends ArrayOperand permits Chunked {
         int[][] widths = new int[depth.length][];
         Arrays.setAll(widths, axis -> new int[] {depth[axis], depth[axis]});
         Node padded = pad(boundary, 0, widths).node();
-        return Chunked.of(Mapping.overlap(padded, node().chunks(), depth, depth, operation, type));
+        return Chunked.of(Mapping.overlap(padded, nodeOf(this).chunks(), depth, depth, operation, type));
     }
 
     /**
@@ -65,14 +68,15 @@ public sealed interface Neighbourhoods extends ArrayOperand permits Chunked {
      */
     default Chunked mapOverlap(Operation1<Block, Block> operation, DType type, int... depth) {
         requireDepth(depth);
-        return Chunked.of(Mapping.overlap(node(), node().chunks(), depth, new int[depth.length], operation, type));
+        return Chunked.of(
+                Mapping.overlap(nodeOf(this), nodeOf(this).chunks(), depth, new int[depth.length], operation, type));
     }
 
     private void requireDepth(int... depth) {
-        if (depth.length != node().chunks().rank() || Arrays.stream(depth).anyMatch(one -> one < 0)) {
+        if (depth.length != nodeOf(this).chunks().rank() || Arrays.stream(depth).anyMatch(one -> one < 0)) {
             throw new IllegalArgumentException("the depth is " + Arrays.toString(depth)
                     + "; give a number that is not negative for each axis of "
-                    + Shapes.text(node().chunks().shape()));
+                    + Shapes.text(nodeOf(this).chunks().shape()));
         }
     }
 
@@ -83,12 +87,12 @@ public sealed interface Neighbourhoods extends ArrayOperand permits Chunked {
      * @param widths for each axis, the number of elements to add before and after the array
      */
     default Chunked pad(Boundary boundary, double number, int[]... widths) {
-        int rank = node().chunks().rank();
+        int rank = nodeOf(this).chunks().rank();
         if (widths.length != rank) {
             throw new IllegalArgumentException("pad has widths for " + widths.length + " axes, but the array has shape "
-                    + Shapes.text(node().chunks().shape()));
+                    + Shapes.text(nodeOf(this).chunks().shape()));
         }
-        Node padded = node();
+        Node padded = nodeOf(this);
         for (int axis = 0; axis < rank; axis++) {
             padded = padded(padded, boundary, number, axis, widths[axis]);
         }

@@ -103,13 +103,8 @@ public final class NumpyFiles {
                         Task.call(Npy::readPart, new StoredPart(name, file.type(), chunks.region(chunk)))));
     }
 
-    /** Reads a named array from an {@code .npz} archive immediately. The elements are sent with the graph. */
-    public static Chunked openArchive(Path path, String name) {
-        return openArchive(ArrayFile.of(path).url(), name);
-    }
-
-    /** Reads an array from an {@code .npz} archive by path or URL, like {@link #openArchive(Path, String)}. */
-    public static Chunked openArchive(String url, String name) {
+    /** Implements {@link ChunkedArrays#npz}. */
+    static Chunked openArchive(String url, String name) {
         Block block = Recorded.value("the array " + name + " of " + url, () -> Npz.read(ArrayFile.of(url), name));
         return Create.of(block, Chunks.auto(Shapes.toLongs(block.shape()), block.dtype()));
     }

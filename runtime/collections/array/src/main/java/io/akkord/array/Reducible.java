@@ -1,5 +1,7 @@
 package io.akkord.array;
 
+import static io.akkord.array.ArrayOperand.nodeOf;
+
 import io.akkord.array.internal.expr.Expressions;
 import io.akkord.array.internal.expr.Joining;
 import io.akkord.array.internal.expr.Node;
@@ -113,9 +115,10 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if an axis is out of range or repeated
      */
     default Chunked meanKeep(int... axes) {
-        DType type = node().dtype().floating();
+        DType type = nodeOf(this).dtype().floating();
         // A sum of longs may wrap around where their mean does not.
-        Node summands = node().dtype() == DType.LONG ? Expressions.cast(node(), DType.DOUBLE) : node();
+        Node summands =
+                nodeOf(this).dtype() == DType.LONG ? Expressions.cast(nodeOf(this), DType.DOUBLE) : nodeOf(this);
         Chunked sum = Chunked.of(Reducing.reduce(
                 summands, Reduction.SUM, chosen(axes), summands.dtype().wide(), 0));
         return sum.astype(type.wide()).dividedBy((double) reducedCount(axes)).astype(type);
@@ -144,12 +147,12 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if an axis is out of range or repeated
      */
     default Chunked variance(double ddof, int... axes) {
-        DType type = node().dtype().floating();
+        DType type = nodeOf(this).dtype().floating();
         if (type == DType.COMPLEX) {
-            Chunked self = Chunked.of(node());
+            Chunked self = Chunked.of(nodeOf(this));
             return self.real().variance(ddof, axes).plus(self.imaginary().variance(ddof, axes));
         }
-        return Chunked.of(squeezed(Reducing.reduce(node(), Reduction.MOMENTS, chosen(axes), type, ddof), axes));
+        return Chunked.of(squeezed(Reducing.reduce(nodeOf(this), Reduction.MOMENTS, chosen(axes), type, ddof), axes));
     }
 
     /**
@@ -175,7 +178,7 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if an axis is out of range or repeated
      */
     default Chunked any(int... axes) {
-        Node truth = Expressions.cast(node(), DType.BOOLEAN);
+        Node truth = Expressions.cast(nodeOf(this), DType.BOOLEAN);
         return Chunked.of(squeezed(Reducing.reduce(truth, Reduction.SUM, chosen(axes), DType.BOOLEAN, 0), axes));
     }
 
@@ -188,7 +191,7 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if an axis is out of range or repeated
      */
     default Chunked all(int... axes) {
-        Node truth = Expressions.cast(node(), DType.BOOLEAN);
+        Node truth = Expressions.cast(nodeOf(this), DType.BOOLEAN);
         return Chunked.of(squeezed(Reducing.reduce(truth, Reduction.PROD, chosen(axes), DType.BOOLEAN, 0), axes));
     }
 
@@ -199,7 +202,7 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if an axis is out of range or repeated
      */
     default Chunked countNonzero(int... axes) {
-        return Chunked.of(Expressions.cast(node(), DType.BOOLEAN)).sum(axes);
+        return Chunked.of(Expressions.cast(nodeOf(this), DType.BOOLEAN)).sum(axes);
     }
 
     /**
@@ -239,7 +242,8 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if an axis is out of range or repeated
      */
     default Chunked norm(int... axes) {
-        Chunked self = Chunked.of(Expressions.cast(node(), node().dtype().floating()));
+        Chunked self =
+                Chunked.of(Expressions.cast(nodeOf(this), nodeOf(this).dtype().floating()));
         return self.abs().square().sum(axes).sqrt();
     }
 
@@ -276,10 +280,11 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if an axis is out of range or repeated
      */
     default Chunked nanmean(int... axes) {
-        if (node().dtype().isWhole()) {
+        if (nodeOf(this).dtype().isWhole()) {
             return mean(axes);
         }
-        return nansum(axes).dividedBy(numbers().sum(axes).astype(node().dtype().floating()));
+        return nansum(axes)
+                .dividedBy(numbers().sum(axes).astype(nodeOf(this).dtype().floating()));
     }
 
     /**
@@ -289,7 +294,7 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if an axis is out of range, repeated or empty, or the elements are complex
      */
     default Chunked nanmin(int... axes) {
-        if (node().dtype().isWhole()) {
+        if (nodeOf(this).dtype().isWhole()) {
             return min(axes);
         }
         return numbers()
@@ -304,7 +309,7 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if an axis is out of range, repeated or empty, or the elements are complex
      */
     default Chunked nanmax(int... axes) {
-        if (node().dtype().isWhole()) {
+        if (nodeOf(this).dtype().isWhole()) {
             return max(axes);
         }
         return numbers()
@@ -321,17 +326,17 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if an axis is out of range or repeated
      */
     default Chunked nanvar(int... axes) {
-        if (node().dtype().isWhole()) {
+        if (nodeOf(this).dtype().isWhole()) {
             return var(axes);
         }
-        Chunked self = Chunked.of(node());
+        Chunked self = Chunked.of(nodeOf(this));
         Chunked count = numbers().sumKeep(axes).astype(DType.DOUBLE);
         Chunked mean = Chunked.of(withoutNaN(0)).sumKeep(axes).dividedBy(count);
         Chunked distances = numbers().where(self.minus(mean).abs().square(), 0);
         return distances
                 .sum(axes)
                 .dividedBy(numbers().sum(axes).astype(DType.DOUBLE))
-                .astype(node().dtype() == DType.FLOAT ? DType.FLOAT : DType.DOUBLE);
+                .astype(nodeOf(this).dtype() == DType.FLOAT ? DType.FLOAT : DType.DOUBLE);
     }
 
     /**
@@ -347,28 +352,28 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
     }
 
     private Chunked numbers() {
-        return Chunked.of(Expressions.unary(Op.LOGICAL_NOT, Expressions.unary(Op.ISNAN, node())));
+        return Chunked.of(Expressions.unary(Op.LOGICAL_NOT, Expressions.unary(Op.ISNAN, nodeOf(this))));
     }
 
     private Node withoutNaN(double instead) {
-        if (node().dtype().isWhole()) {
-            return node();
+        if (nodeOf(this).dtype().isWhole()) {
+            return nodeOf(this);
         }
         return Expressions.where(
-                Expressions.unary(Op.ISNAN, node()),
-                Expressions.scalar(instead, node().chunks(), node().dtype()),
-                node());
+                Expressions.unary(Op.ISNAN, nodeOf(this)),
+                Expressions.scalar(instead, nodeOf(this).chunks(), nodeOf(this).dtype()),
+                nodeOf(this));
     }
 
     private boolean[] chosen(int... axes) {
-        return Shapes.axes(axes, node().chunks().rank());
+        return Shapes.axes(axes, nodeOf(this).chunks().rank());
     }
 
     private long reducedCount(int... axes) {
         boolean[] chosen = chosen(axes);
         long count = 1;
         for (int axis = 0; axis < chosen.length; axis++) {
-            count *= chosen[axis] ? node().chunks().length(axis) : 1;
+            count *= chosen[axis] ? nodeOf(this).chunks().length(axis) : 1;
         }
         return count;
     }
@@ -376,17 +381,17 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
     private Node kept(Reduction reduction, int... axes) {
         boolean extremum = reduction == Reduction.MIN || reduction == Reduction.MAX;
         if (extremum) {
-            Expressions.requireOrder(node(), reduction.toString());
+            Expressions.requireOrder(nodeOf(this), reduction.toString());
             requireSome("reduction operation " + reduction, axes);
         }
-        DType type = extremum || !node().dtype().isWhole() ? node().dtype() : DType.LONG;
-        return Reducing.reduce(node(), reduction, chosen(axes), type, 0);
+        DType type = extremum || !nodeOf(this).dtype().isWhole() ? nodeOf(this).dtype() : DType.LONG;
+        return Reducing.reduce(nodeOf(this), reduction, chosen(axes), type, 0);
     }
 
     private void requireSome(String what, int... axes) {
         if (reducedCount(axes) == 0) {
             throw new IllegalArgumentException("zero-size array to " + what + " which has no identity; its shape is "
-                    + Shapes.text(node().chunks().shape()));
+                    + Shapes.text(nodeOf(this).chunks().shape()));
         }
     }
 
@@ -395,9 +400,9 @@ public sealed interface Reducible extends ArrayOperand permits Chunked {
             throw new IllegalArgumentException(
                     reduction + " works along one axis or on the flattened array; give one axis or none");
         }
-        Expressions.requireOrder(node(), reduction.toString());
+        Expressions.requireOrder(nodeOf(this), reduction.toString());
         requireSome(reduction.toString(), axis);
-        return Chunked.of(squeezed(Reducing.reduce(node(), reduction, chosen(axis), DType.LONG, 0), axis));
+        return Chunked.of(squeezed(Reducing.reduce(nodeOf(this), reduction, chosen(axis), DType.LONG, 0), axis));
     }
 
     private Node squeezed(Node reduced, int... axes) {

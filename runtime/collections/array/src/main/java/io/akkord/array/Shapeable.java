@@ -1,5 +1,7 @@
 package io.akkord.array;
 
+import static io.akkord.array.ArrayOperand.nodeOf;
+
 import io.akkord.array.internal.expr.Joining;
 import io.akkord.array.internal.expr.Reshaping;
 import io.akkord.array.internal.expr.TransposeNode;
@@ -18,14 +20,14 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if the axes are not a permutation of this array's axes
      */
     default Chunked transpose(int... axes) {
-        int rank = node().chunks().rank();
+        int rank = nodeOf(this).chunks().rank();
         int[] permutation = new int[rank];
         if (axes.length == 0) {
             Arrays.setAll(permutation, axis -> rank - 1 - axis);
         } else {
             if (axes.length != rank) {
                 throw new IllegalArgumentException("axes don't match array: " + Arrays.toString(axes) + " for shape "
-                        + Shapes.text(node().chunks().shape()));
+                        + Shapes.text(nodeOf(this).chunks().shape()));
             }
             Shapes.axes(axes, rank);
             Arrays.setAll(permutation, axis -> Shapes.axis(axes[axis], rank));
@@ -34,12 +36,12 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
         for (int axis = 0; axis < rank; axis++) {
             same &= permutation[axis] == axis;
         }
-        return Chunked.of(same ? node() : new TransposeNode(node(), permutation));
+        return Chunked.of(same ? nodeOf(this) : new TransposeNode(nodeOf(this), permutation));
     }
 
     /** Returns this array with two axes exchanged. */
     default Chunked swapAxes(int a, int b) {
-        int rank = node().chunks().rank();
+        int rank = nodeOf(this).chunks().rank();
         int[] axes = new int[rank];
         Arrays.setAll(axes, axis -> axis);
         axes[Shapes.axis(a, rank)] = Shapes.axis(b, rank);
@@ -76,14 +78,14 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
             }
         }
         if (unknown >= 0) {
-            long size = node().chunks().size();
+            long size = nodeOf(this).chunks().size();
             if (known == 0 || size % known != 0) {
                 throw new IllegalArgumentException(
                         "cannot reshape array of size " + size + " into shape " + Shapes.text(shape));
             }
             full[unknown] = size / known;
         }
-        return Chunked.of(Reshaping.reshape(node(), full));
+        return Chunked.of(Reshaping.reshape(nodeOf(this), full));
     }
 
     /** Returns all elements as a one-dimensional array in row-major order. */
@@ -98,8 +100,8 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if the position is out of range
      */
     default Chunked expandDims(int axis) {
-        return Chunked.of(
-                Joining.expand(node(), Shapes.axis(axis, node().chunks().rank() + 1)));
+        return Chunked.of(Joining.expand(
+                nodeOf(this), Shapes.axis(axis, nodeOf(this).chunks().rank() + 1)));
     }
 
     /**
@@ -110,15 +112,15 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if an axis is out of range or its length is not 1
      */
     default Chunked squeeze(int... axes) {
-        int rank = node().chunks().rank();
+        int rank = nodeOf(this).chunks().rank();
         boolean[] dropped = new boolean[rank];
         for (int axis = 0; axis < rank; axis++) {
-            dropped[axis] = axes.length == 0 && node().chunks().length(axis) == 1;
+            dropped[axis] = axes.length == 0 && nodeOf(this).chunks().length(axis) == 1;
         }
         for (int axis : axes) {
             dropped[Shapes.axis(axis, rank)] = true;
         }
-        return Chunked.of(Joining.squeeze(node(), dropped));
+        return Chunked.of(Joining.squeeze(nodeOf(this), dropped));
     }
 
     /**
@@ -128,6 +130,6 @@ public sealed interface Shapeable extends ArrayOperand permits Chunked {
      * @throws IllegalArgumentException if this array cannot be broadcast to the shape
      */
     default Chunked broadcastTo(long... shape) {
-        return Create.broadcast(Chunked.of(node()), shape);
+        return Create.broadcast(Chunked.of(nodeOf(this)), shape);
     }
 }

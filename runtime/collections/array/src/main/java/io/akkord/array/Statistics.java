@@ -1,5 +1,7 @@
 package io.akkord.array;
 
+import static io.akkord.array.ArrayOperand.nodeOf;
+
 import io.akkord.array.internal.expr.Cumulating;
 import io.akkord.array.internal.expr.Expressions;
 import io.akkord.array.internal.expr.Joining;
@@ -13,16 +15,16 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
 
     /** Returns the cumulative sum along an axis. */
     default Chunked cumsum(int axis) {
-        return Chunked.of(Cumulating.cumulate(node(), Reduction.SUM, along(axis)));
+        return Chunked.of(Cumulating.cumulate(nodeOf(this), Reduction.SUM, along(axis)));
     }
 
     /** Returns the cumulative product along an axis. */
     default Chunked cumprod(int axis) {
-        return Chunked.of(Cumulating.cumulate(node(), Reduction.PROD, along(axis)));
+        return Chunked.of(Cumulating.cumulate(nodeOf(this), Reduction.PROD, along(axis)));
     }
 
     private int along(int axis) {
-        return Shapes.axis(axis, node().chunks().rank());
+        return Shapes.axis(axis, nodeOf(this).chunks().rank());
     }
 
     /**
@@ -35,15 +37,15 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
         Slice[] ahead = slices.clone();
         ahead[along(axis)] = Slice.from(1);
         slices[along(axis)] = Slice.to(-1);
-        Chunked self = Chunked.of(node());
+        Chunked self = Chunked.of(nodeOf(this));
         Chunked after = self.slice(ahead);
         Chunked before = self.slice(slices);
-        return node().dtype() == DType.BOOLEAN ? after.xor(before) : after.minus(before);
+        return nodeOf(this).dtype() == DType.BOOLEAN ? after.xor(before) : after.minus(before);
     }
 
     /** Returns this array sorted in ascending order along an axis, with NaN last. The axis is merged into one chunk. */
     default Chunked sort(int axis) {
-        return Chunked.of(OrderStatistics.sort(node(), along(axis)));
+        return Chunked.of(OrderStatistics.sort(nodeOf(this), along(axis)));
     }
 
     /**
@@ -51,12 +53,12 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
      * smallest elements in ascending order.
      */
     default Chunked topk(int k, int axis) {
-        long length = node().chunks().length(along(axis));
+        long length = nodeOf(this).chunks().length(along(axis));
         if (k == 0 || Math.abs((long) k) > length) {
             throw new IllegalArgumentException(
                     "cannot compute topk of " + k + " along axis " + axis + " of size " + length);
         }
-        return Chunked.of(OrderStatistics.top(node(), Math.abs(k), along(axis), k > 0));
+        return Chunked.of(OrderStatistics.top(nodeOf(this), Math.abs(k), along(axis), k > 0));
     }
 
     /**
@@ -69,7 +71,7 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
      */
     default Chunked percentile(double... percents) {
         requirePercents(percents);
-        return Chunked.of(OrderStatistics.percentiles(node(), percents));
+        return Chunked.of(OrderStatistics.percentiles(nodeOf(this), percents));
     }
 
     /**
@@ -80,7 +82,8 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
      */
     default Chunked percentileAlong(int axis, double... percents) {
         requirePercents(percents);
-        Node doubles = node().dtype() == DType.FLOAT ? Expressions.cast(node(), DType.DOUBLE) : node();
+        Node doubles =
+                nodeOf(this).dtype() == DType.FLOAT ? Expressions.cast(nodeOf(this), DType.DOUBLE) : nodeOf(this);
         return Chunked.of(OrderStatistics.percentiles(doubles, percents, along(axis)));
     }
 
@@ -94,10 +97,10 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
 
     /** Returns the exact median along an axis, which is first merged into one chunk. */
     default Chunked median(int axis) {
-        boolean[] first = new boolean[node().chunks().rank()];
+        boolean[] first = new boolean[nodeOf(this).chunks().rank()];
         first[0] = true;
         return Chunked.of(Joining.squeeze(percentileAlong(axis, 50).node(), first))
-                .astype(node().dtype().floating());
+                .astype(nodeOf(this).dtype().floating());
     }
 
     /**
@@ -112,7 +115,7 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
         if (edges.length < 2) {
             throw new IllegalArgumentException("a histogram needs two edges at least: " + Arrays.toString(edges));
         }
-        return Chunked.of(OrderStatistics.histogram(node(), edges));
+        return Chunked.of(OrderStatistics.histogram(nodeOf(this), edges));
     }
 
     /**
@@ -133,15 +136,16 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
      * that encounters it.
      */
     default Chunked bincount(int length) {
-        if (!node().dtype().isWhole()) {
-            throw new IllegalArgumentException("bincount requires integers, but the array has type " + node().dtype());
+        if (!nodeOf(this).dtype().isWhole()) {
+            throw new IllegalArgumentException("bincount requires integers, but the array has type "
+                    + nodeOf(this).dtype());
         }
-        return Chunked.of(OrderStatistics.bins(node(), length));
+        return Chunked.of(OrderStatistics.bins(nodeOf(this), length));
     }
 
     /** Returns the sample covariance matrix, treating each column as a variable and each row as an observation. */
     default Chunked covariance() {
-        Chunked self = Chunked.of(node()).astype(DType.DOUBLE);
+        Chunked self = Chunked.of(nodeOf(this)).astype(DType.DOUBLE);
         Chunked centred = self.minus(self.mean(0));
         return Products.matmul(centred.transpose(), centred).dividedBy((double) (self.shape()[0] - 1));
     }

@@ -3,6 +3,7 @@ package io.akkord.array;
 import io.akkord.api.Task;
 import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.Recorded;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.array.internal.expr.Lowering;
 import io.akkord.array.internal.expr.Node;
 import io.akkord.array.internal.store.ArrayFile;
@@ -167,8 +168,9 @@ public final class ZarrArrays {
                 .effect();
     }
 
-    /** Completes a save by writing the metadata. This method is public only so that workers can call it. */
-    public static String finish(String directory, ZarrMeta meta, int version, List<String> written) {
+    /** Completes a save by writing the metadata. */
+    @WorkerCallable
+    static String finish(String directory, ZarrMeta meta, int version, List<String> written) {
         return Zarr.writeMeta(directory, meta, version);
     }
 }

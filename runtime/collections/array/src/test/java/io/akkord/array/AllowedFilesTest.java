@@ -3,7 +3,7 @@ package io.akkord.array;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.array.internal.store.ArrayFile;
 import io.akkord.array.internal.store.Npy;
@@ -79,7 +79,7 @@ class AllowedFilesTest {
 
     private void onWorker(List<String> allowed, Runnable task) {
         try (Provisions worker = new Provisions(folder, new Provisions.Limits(1 << 20, 1, allowed), bytes -> {});
-                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
             task.run();
         }
     }

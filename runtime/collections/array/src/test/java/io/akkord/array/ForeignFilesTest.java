@@ -68,18 +68,24 @@ class ForeignFilesTest {
     @Test
     void anArchiveGivesTheArraysThatCanBeReadAndNamesTheOthers() throws Exception {
         Path archive = resource("streamed.npz");
-        assertThat(NumpyFiles.openArchive(archive, "x").compute(session).doubles())
+        assertThat(ChunkedArrays.in(session)
+                        .npz(archive.toString(), "x")
+                        .compute(session)
+                        .doubles())
                 .containsExactly(0, 1, 2, 3, 4);
         // As NumPy prints them as float32.
-        assertThat(NumpyFiles.openArchive(archive, "half").compute(session).floats())
+        assertThat(ChunkedArrays.in(session)
+                        .npz(archive.toString(), "half")
+                        .compute(session)
+                        .floats())
                 .containsExactly(0.099975586f, -2, Float.POSITIVE_INFINITY, 5.9604645e-8f);
-        assertThatThrownBy(() -> NumpyFiles.openArchive(archive, "names"))
+        assertThatThrownBy(() -> ChunkedArrays.in(session).npz(archive.toString(), "names"))
                 .hasMessageContaining("streamed.npz!names.npy")
                 .hasMessageContaining("<U2");
-        assertThatThrownBy(() -> NumpyFiles.openArchive(archive, "large"))
+        assertThatThrownBy(() -> ChunkedArrays.in(session).npz(archive.toString(), "large"))
                 .hasMessageContaining("large.npy")
                 .hasMessageContaining("18446744073709551615");
-        assertThatThrownBy(() -> NumpyFiles.openArchive(archive, "y"))
+        assertThatThrownBy(() -> ChunkedArrays.in(session).npz(archive.toString(), "y"))
                 .hasMessageContaining("no array \"y\"")
                 .hasMessageContaining("[x, names, half, large]");
     }
@@ -158,7 +164,7 @@ class ForeignFilesTest {
     @Test
     void aFileThatIsNoArchiveIsRefusedByName() throws IOException {
         Path file = Files.writeString(directory.resolve("other.npz"), "something else");
-        assertThatThrownBy(() -> NumpyFiles.openArchive(file, "x"))
+        assertThatThrownBy(() -> ChunkedArrays.in(session).npz(file.toString(), "x"))
                 .hasMessageContaining("other.npz is not an .npz file");
     }
 

@@ -10,8 +10,8 @@ import io.akkord.bag.internal.flow.Ending;
 import io.akkord.bag.internal.flow.Narrow;
 import io.akkord.bag.internal.flow.Top;
 import io.akkord.bag.internal.plan.OpenStage;
-import io.akkord.storage.OutputFolder;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.internal.OutputFolder;
 import java.util.List;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import io.akkord.api.internal.GraphFeature;
 import io.akkord.bag.internal.file.InputListing;
 import io.akkord.bag.internal.file.LineWriter;
 import io.akkord.storage.Compression;
-import io.akkord.storage.OutputFolder;
+import io.akkord.storage.internal.OutputFolder;
 import java.util.List;
 
 /**

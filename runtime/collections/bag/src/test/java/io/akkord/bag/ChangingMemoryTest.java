@@ -2,7 +2,7 @@ package io.akkord.bag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.bag.value.Pair;
@@ -47,7 +47,7 @@ class ChangingMemoryTest extends InlineBags {
                 case RESTLESS -> random.nextInt(MEMORY);
                 case LATE -> NUMBERS.indexOf(record) % PARTITION_SIZE > PARTITION_SIZE / 3 ? MEMORY : 0;
             };
-            MemoryBudget.of(TaskEnvironment.current()).report(Neighbour.class, bytes);
+            MemoryBudget.of(WorkerEnvironment.current()).report(Neighbour.class, bytes);
             return record;
         }
     }
@@ -111,7 +111,7 @@ class ChangingMemoryTest extends InlineBags {
     private String partitions(Function<Bag<Integer>, Bag<?>> operation, Neighbour neighbour, int memory) {
         Bag<?> result = operation.apply(bags.of(NUMBERS, 2).map(n -> neighbour.moveAt(n)));
         try (Provisions worker = new Provisions(folder, new Provisions.Limits(memory, 1, List.of()), bytes -> {});
-                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
             return session.compute(
                             result.map(record -> neighbour.moveAt(record)).partitions())
                     .toString();

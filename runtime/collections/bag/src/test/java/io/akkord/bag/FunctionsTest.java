@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.OperationRefusedException;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.bag.value.Pair;
@@ -94,7 +94,7 @@ class FunctionsTest extends InlineBags {
                 .mapPartitions(seed -> new Random(1).longs(50_000).mapToObj(Long::toString))
                 .map(text -> ++made[0] == 50_000 ? fail(text) : text);
         try (Provisions worker = new Provisions(folder, limits, bytes -> {});
-                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
             assertThat(failureOf(texts.distinct())).isInstanceOf(IOException.class);
 
             assertThat(worker.spilledBytes()).isGreaterThan(500_000);
@@ -158,12 +158,12 @@ class FunctionsTest extends InlineBags {
                 .mapPartitions(seed -> new Random(1).longs(20_000, 0, 15_000).mapToObj(Long::toString))
                 .distinct();
         try (Provisions worker = new Provisions(folder, new Provisions.Limits(24 << 20, 1, List.of()), bytes -> {});
-                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
             List<String> alone = texts.toList();
             assertThat(worker.spilledBytes()).isZero();
 
             try (MemoryBudget.Claim training =
-                    MemoryBudget.of(TaskEnvironment.current()).reserve(24 << 20)) {
+                    MemoryBudget.of(WorkerEnvironment.current()).reserve(24 << 20)) {
                 assertThat(texts.toList()).isEqualTo(alone);
             }
             assertThat(worker.spilledBytes()).isPositive();

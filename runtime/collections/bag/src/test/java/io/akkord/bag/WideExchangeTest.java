@@ -2,7 +2,7 @@ package io.akkord.bag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,17 +13,17 @@ class WideExchangeTest extends InlineBags {
 
     @Test
     void manySmallRunsAreMergedInOrderWithoutSpilling() {
-        long before = TaskEnvironment.current().spilledBytes();
+        long before = WorkerEnvironment.current().spilledBytes();
         assertThat(bags.of(NUMBERS, 70).sortBy(n -> n % 9).toList())
                 .isEqualTo(NUMBERS.stream()
                         .sorted(Comparator.comparing(n -> n % 9))
                         .toList());
-        assertThat(TaskEnvironment.current().spilledBytes()).isEqualTo(before);
+        assertThat(WorkerEnvironment.current().spilledBytes()).isEqualTo(before);
     }
 
     @Test
     void manyLargeRunsAreMergedInOrderInSeveralPasses() {
-        long before = TaskEnvironment.current().spilledBytes();
+        long before = WorkerEnvironment.current().spilledBytes();
         List<Integer> merged = bags.of(NUMBERS, 70)
                 .map(n -> n + " ".repeat(4000))
                 .groupBy(text -> 0)
@@ -31,6 +31,6 @@ class WideExchangeTest extends InlineBags {
                 .map(text -> Integer.parseInt(text.strip()))
                 .toList();
         assertThat(merged).isEqualTo(NUMBERS);
-        assertThat(TaskEnvironment.current().spilledBytes()).isGreaterThan(before);
+        assertThat(WorkerEnvironment.current().spilledBytes()).isGreaterThan(before);
     }
 }

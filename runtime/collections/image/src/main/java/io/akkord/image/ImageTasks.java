@@ -1,5 +1,6 @@
 package io.akkord.image;
 
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.image.feature.Feature;
 import io.akkord.image.feature.KeyPoints;
 import io.akkord.image.internal.kernel.Decoding;
@@ -20,11 +21,9 @@ import java.nio.file.NoSuchFileException;
 import java.util.Locale;
 import java.util.function.Function;
 
-/**
- * Contains the operations that process one image each. This class is public only so that workers can call it;
- * applications use {@link ImageBag}.
- */
-public final class ImageTasks {
+/** Contains the operations that process one image each. */
+@WorkerCallable
+final class ImageTasks {
 
     private ImageTasks() {}
 

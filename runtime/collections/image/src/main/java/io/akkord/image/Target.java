@@ -6,4 +6,4 @@ package io.akkord.image;
  * @param file the absolute path or URL
  * @param quality the quality for lossy formats, from 1 to 100
  */
-public record Target(String file, int quality) {}
+record Target(String file, int quality) {}

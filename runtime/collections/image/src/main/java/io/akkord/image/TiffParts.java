@@ -1,6 +1,7 @@
 package io.akkord.image;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerCallable;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.array.Block;
 import io.akkord.array.Region;
 import io.akkord.image.internal.tile.TileFile;
@@ -25,15 +26,15 @@ import javax.imageio.ImageWriter;
 import javax.imageio.stream.ImageOutputStream;
 
 /**
- * Describes a TIFF file that is written tile by tile. This record is public only so that workers can call its methods;
- * applications use {@link LargeImages#saving}.
+ * Describes a TIFF file that is written tile by tile.
  *
  * @param file the absolute path or URL, which all workers must share
  * @param width the image width in pixels
  * @param height the image height in pixels
  * @param channels 1 for grayscale or 3 for RGB
  */
-public record TiffParts(String file, int width, int height, int channels) {
+@WorkerCallable
+record TiffParts(String file, int width, int height, int channels) {
 
     /** Rows and columns of a tile: a multiple of 16, as the format wants it. */
     static final int SIDE = 1024;
@@ -175,7 +176,7 @@ public record TiffParts(String file, int width, int height, int channels) {
     /** The writer goes back in its file, so it needs a local one. */
     private void writeWhole(Storage storage, List<Integer> written, boolean overwrites) throws IOException {
         boolean isLocal = !Storage.isUrl(file);
-        Path folder = isLocal ? Path.of(folder()) : TaskEnvironment.current().scratch();
+        Path folder = isLocal ? Path.of(folder()) : WorkerEnvironment.current().scratch();
         Path draft = folder.resolve(UUID.randomUUID() + ".tmp");
         try {
             writeTo(draft, written);

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param keepsDepth whether files are read with up to 16 bits per sample; it is empty in graphs of older cluster
  *     versions, which read the upper 8 bits
  */
-public record Work(
+record Work(
         List<ImageStep> steps,
         long mostPixels,
         OnDamage onDamage,

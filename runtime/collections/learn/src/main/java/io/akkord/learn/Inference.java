@@ -33,6 +33,7 @@ import io.akkord.learn.model.Predictions;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
+import io.akkord.table.internal.TableAccess;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.engine.Rows;
 import io.akkord.table.internal.query.Query;
@@ -149,7 +150,7 @@ public final class Inference {
      * @see #withProbabilities()
      */
     public Table predict(Table table) {
-        Query query = table.tasks().query();
+        Query query = TableAccess.INSTANCE.query(table.tasks());
         Task<FeatureColumns> features = Task.literal(FeatureColumns.of(query.columns(), layout));
         Task<PredictionColumns> columns = Task.literal(columnsAfter(query.columns()));
         return table(
@@ -298,7 +299,7 @@ public final class Inference {
 
     private Table table(List<Column> before, long rows, Stream<Task<Partition>> partitions) {
         TableFacts facts = new TableFacts("predictions", columnsAfter(before).all(), rows, List.of(), true, List.of());
-        return Tables.in(session).from(facts, partitions.toList());
+        return TableAccess.INSTANCE.tableFrom(Tables.in(session), facts, partitions.toList());
     }
 
     private void requireClasses() {

@@ -3,7 +3,7 @@ package io.akkord.learn;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;
-import io.akkord.learn.tree.LightGbmFile;
+import io.akkord.learn.tree.internal.LightGbmFile;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.akkord.learn;
 
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.internal.fitting.Digests;
-import io.akkord.storage.Listing;
-import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.internal.Listing;
+import io.akkord.storage.internal.OutputFolder;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.util.ArrayList;

@@ -3,13 +3,14 @@ package io.akkord.learn;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.data.SplitKey;
-import io.akkord.learn.data.Stored;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.data.internal.SplitKey;
+import io.akkord.learn.data.internal.Stored;
 import io.akkord.learn.internal.convert.LargeIntegers;
 import io.akkord.learn.internal.convert.SortedExamples;
 import io.akkord.learn.internal.convert.TableExamples;
 import io.akkord.table.Table;
+import io.akkord.table.internal.TableAccess;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.engine.Rows;
 import io.akkord.table.internal.query.Query;
@@ -172,7 +173,7 @@ public final class TableData {
             return sorted(target, splitKey.get());
         }
         Table used = features.isEmpty() ? table : table.select(needed(target).toArray(String[]::new));
-        Query query = used.tasks().query();
+        Query query = TableAccess.INSTANCE.query(used.tasks());
         TableExamples examples = TableExamples.of(query.columns(), target, weights, datasets.partitionBytes());
         Task<TableExamples> way = Task.literal(examples);
         List<Task<Partition>> kept = query.partitions(new Rows.Keep());
@@ -187,8 +188,8 @@ public final class TableData {
     }
 
     private Dataset sorted(Target target, SplitKey key) {
-        Query query =
-                SortedExamples.sort(table, needed(target), key, weights).tasks().query();
+        Query query = TableAccess.INSTANCE.query(
+                SortedExamples.sort(table, needed(target), key, weights).tasks());
         SortedExamples sorted = SortedExamples.of(
                 query.columns(), key, columns -> TableExamples.of(columns, target, weights, datasets.partitionBytes()));
         return datasets.sorted(

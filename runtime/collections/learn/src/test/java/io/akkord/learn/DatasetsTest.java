@@ -13,7 +13,7 @@ import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.data.Partition;
+import io.akkord.learn.data.internal.Partition;
 import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;

@@ -10,6 +10,7 @@ import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Split;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.evaluate.CrossValidation;
 import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.evaluate.Metric;
@@ -56,7 +57,7 @@ class FoldsTest {
         Examples all = session.compute(data.whole());
         assertThat(IntStream.range(0, data.counts().size())
                         .mapToObj(label -> IntStream.range(0, all.count())
-                                .filter(row -> all.stratum(row) == label)
+                                .filter(row -> DataAccess.INSTANCE.stratum(all, row) == label)
                                 .count()))
                 .isEqualTo(data.counts());
         return IntStream.range(0, all.count())

@@ -10,12 +10,12 @@ import io.akkord.bag.Bags;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
-import io.akkord.learn.data.Intake;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.data.internal.Intake;
 import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.evaluate.Metric;
 import io.akkord.learn.evaluate.PermutationImportance;
@@ -24,7 +24,7 @@ import io.akkord.learn.linear.LinearRegression;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.Dates;
 import io.akkord.learn.prepare.Prepare;
-import io.akkord.learn.prepare.PreparedModel;
+import io.akkord.learn.prepare.internal.PrepareAccess;
 import io.akkord.learn.prepare.internal.fitted.Feature;
 import io.akkord.learn.prepare.internal.fitted.Indicators;
 import io.akkord.learn.tree.Forest;
@@ -66,7 +66,7 @@ class MatchingTest {
     private static Model coding(String... sorted) {
         Layout raw = Layout.of(List.of(), List.of("code"));
         Transform step = new Indicators(raw, List.of(Feature.of(raw, "code")), List.of(List.of(sorted)));
-        return PreparedModel.of(raw, step, Weighing.number(step.layout()));
+        return PrepareAccess.INSTANCE.preparedModelOf(raw, step, Weighing.number(step.layout()));
     }
 
     private List<Double> predicted(Model model, Table rows) {

@@ -3,7 +3,7 @@ package io.akkord.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.GraphStatus;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.stream.value.Window;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.akkord.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.stream.value.Window;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -40,7 +40,7 @@ public class LargeStateTest extends StreamFixture {
     }
 
     private List<Path> files() throws IOException {
-        try (Stream<Path> all = Files.walk(Path.of(TaskEnvironment.current().stateFolder()))) {
+        try (Stream<Path> all = Files.walk(Path.of(WorkerEnvironment.current().stateFolder()))) {
             return all.filter(file -> file.toString().contains(sink.name()) && Files.isRegularFile(file))
                     .toList();
         }

@@ -4,6 +4,7 @@ import io.akkord.api.internal.UnicodeText;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.query.ColumnUse;
 import io.akkord.table.internal.query.Relation;
+import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.internal.value.Parameter;
 import io.akkord.table.schema.TableException;
 import java.util.Collection;

@@ -1,6 +1,7 @@
 package io.akkord.table;
 
 import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.schema.TableException;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.akkord.table;
 
-import io.akkord.api.CurrentSession;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.plan.Layout;
 import io.akkord.table.internal.plan.exchange.Stages;

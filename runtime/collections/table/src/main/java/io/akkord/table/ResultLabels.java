@@ -1,7 +1,7 @@
 package io.akkord.table;
 
-import io.akkord.api.Internal;
 import io.akkord.api.Task;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.engine.Workspace;
@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Finds the labels that a query gives its columns. They may repeat, while a table numbers them as {@code id, id_1}. */
-@Internal
-public final class ResultLabels {
+@WorkerCallable
+final class ResultLabels {
     private ResultLabels() {}
 
     /** Returns one label for each column. A worker is asked only if a name looks as if it had been numbered. */

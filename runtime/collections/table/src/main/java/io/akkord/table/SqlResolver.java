@@ -13,6 +13,7 @@ import io.akkord.table.internal.source.sql.DynamicPivot;
 import io.akkord.table.internal.source.sql.FileReferences;
 import io.akkord.table.internal.source.sql.MacroText;
 import io.akkord.table.internal.source.sql.SignedLiterals;
+import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.internal.source.sql.VirtualColumns;
 import io.akkord.table.internal.value.TimeZoneBinding;
 import io.akkord.table.schema.TableException;

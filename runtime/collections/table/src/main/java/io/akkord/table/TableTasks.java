@@ -1,6 +1,7 @@
 package io.akkord.table;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.table.internal.query.Outputs;
 import io.akkord.table.internal.query.Query;
 import io.akkord.table.internal.value.Batch;
@@ -50,7 +51,7 @@ public final class TableTasks {
      * Returns the planned query, for libraries that process the partitions themselves. The plan is not adaptive, so its
      * number of partitions is fixed.
      */
-    public Query query() {
+    Query query() {
         return table.asJob(attempt -> attempt.runner.planReading(attempt.relation, false));
     }
 
@@ -58,19 +59,15 @@ public final class TableTasks {
         return query.run(new Outputs.Fetched(new Batch.Fetch(Long.MAX_VALUE, table.runner.resultBytes())));
     }
 
-    /**
-     * Converts a fetched batch to rows. This method is public so that workers can call it, and is not intended for
-     * applications.
-     */
-    public static List<Row> rowsOf(List<String> names, Batch batch) {
+    /** Converts a fetched batch to rows. */
+    @WorkerCallable
+    static List<Row> rowsOf(List<String> names, Batch batch) {
         return batch.rows().stream().map(values -> new Row(names, values)).toList();
     }
 
-    /**
-     * Extracts a row count from a fetched batch. This method is public so that workers can call it, and is not intended
-     * for applications.
-     */
-    public static long countOf(Batch batch) {
+    /** Extracts a row count from a fetched batch. */
+    @WorkerCallable
+    static long countOf(Batch batch) {
         return (Long) Objects.requireNonNull(batch.rows().get(0).get(0));
     }
 }

@@ -1,12 +1,12 @@
 package io.akkord.table;
 
-import io.akkord.api.CurrentSession;
 import io.akkord.api.Task;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.Recorded;
-import io.akkord.storage.Compression;
-import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.internal.OutputFolder;
+import io.akkord.storage.internal.StorageAccess;
 import io.akkord.table.format.DeltaCommit;
 import io.akkord.table.format.JdbcOptions;
 import io.akkord.table.internal.database.DatabaseWriter;
@@ -329,8 +329,10 @@ public final class TableWriter {
      */
     public long file(String url) {
         OutputFormat format = OutputFormat.ofName(url);
-        boolean isArray =
-                Compression.withoutEnding(url).toLowerCase(Locale.ROOT).endsWith(".json");
+        boolean isArray = StorageAccess.INSTANCE
+                .withoutEnding(url)
+                .toLowerCase(Locale.ROOT)
+                .endsWith(".json");
         SingleFile place = new SingleFile(url, options.overwritesFiles());
         boolean isNamed = table.runner.name().isPresent();
         // A named job may find the file that it has written before.

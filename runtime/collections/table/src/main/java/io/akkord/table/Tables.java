@@ -325,17 +325,16 @@ public final class Tables {
     }
 
     /** Returns a lazy table that reads a custom source. */
-    public Table from(TableSource source) {
+    Table from(TableSource source) {
         return new Table(runner, new Relation.Scan(source));
     }
 
     /**
-     * Returns a table whose partitions are produced by tasks, which run as part of each query. This method is intended
-     * for libraries.
+     * Returns a table whose partitions are produced by tasks, which run as part of each query.
      *
      * @param facts the columns and size estimates for the query planner
      */
-    public Table from(TableFacts facts, List<Task<Partition>> partitions) {
+    Table from(TableFacts facts, List<Task<Partition>> partitions) {
         return new Table(runner, new Relation.Computed(facts, partitions));
     }
 

@@ -2,8 +2,8 @@ package io.akkord.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
+import io.akkord.storage.internal.OutputFolder;
 import io.akkord.storage.internal.testkit.MockS3;
 import io.akkord.table.format.ParquetOptions;
 import io.akkord.table.schema.OutputFormat;

@@ -3,7 +3,7 @@ package io.akkord.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.table.internal.source.ConfiguredSource;
 import io.akkord.table.internal.source.GivenOptions;
@@ -88,7 +88,7 @@ class FileFunctionsTest extends WithTables {
         Provisions.Limits limits =
                 new Provisions.Limits(32 << 20, 1, List.of(folder.resolve("sub").toString()));
         try (Provisions worker = new Provisions(folder, limits, bytes -> {});
-                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
             TableSource source = FileReferences.resolve(
                             "from " + function + "('sub/../' || '*.parquet')", folder.toString(), List.of())
                     .tables()

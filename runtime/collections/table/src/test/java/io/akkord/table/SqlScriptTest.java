@@ -2,6 +2,7 @@ package io.akkord.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.table.internal.source.sql.SqlScript;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

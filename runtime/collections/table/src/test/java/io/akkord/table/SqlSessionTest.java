@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.AkkordException;
+import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.internal.statement.SqlSession;
 import io.akkord.table.internal.statement.StatementResult;
 import io.akkord.table.schema.OutputFormat;

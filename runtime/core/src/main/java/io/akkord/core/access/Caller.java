@@ -1,6 +1,6 @@
 package io.akkord.core.access;
 
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.graph.Provenance;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.akkord.core.access;
 
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;

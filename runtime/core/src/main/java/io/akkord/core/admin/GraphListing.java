@@ -2,8 +2,8 @@ package io.akkord.core.admin;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.StandingGraphs;
 import io.akkord.api.internal.QueryLabel;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.graph.Provenance;
 import java.util.ArrayList;

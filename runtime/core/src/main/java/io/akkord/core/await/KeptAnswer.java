@@ -1,6 +1,6 @@
 package io.akkord.core.await;
 
-import io.akkord.api.EntityGraph;
+import io.akkord.api.internal.EntityGraph;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;

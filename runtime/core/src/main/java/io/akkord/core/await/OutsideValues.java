@@ -1,9 +1,9 @@
 package io.akkord.core.await;
 
-import io.akkord.api.Awaited;
 import io.akkord.api.GraphId;
-import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Awaited;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.graph.compiler.ValueEncoder;

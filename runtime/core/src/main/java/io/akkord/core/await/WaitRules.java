@@ -1,8 +1,8 @@
 package io.akkord.core.await;
 
-import io.akkord.api.Awaited;
 import io.akkord.api.GraphId;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.Awaited;
+import io.akkord.api.internal.StandingGraphs;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;

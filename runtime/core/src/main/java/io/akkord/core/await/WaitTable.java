@@ -1,6 +1,6 @@
 package io.akkord.core.await;
 
-import io.akkord.api.Awaited;
+import io.akkord.api.internal.Awaited;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.graph.AwaitedCodec;

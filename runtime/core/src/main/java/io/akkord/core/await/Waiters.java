@@ -1,6 +1,6 @@
 package io.akkord.core.await;
 
-import io.akkord.api.Awaited;
+import io.akkord.api.internal.Awaited;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.collection.LongList;
 import io.akkord.core.graph.CompiledGraph;

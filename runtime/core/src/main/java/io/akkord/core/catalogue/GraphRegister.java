@@ -1,7 +1,7 @@
 package io.akkord.core.catalogue;
 
 import io.akkord.api.GraphId;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.core.time.Timers;
 import java.util.List;
 

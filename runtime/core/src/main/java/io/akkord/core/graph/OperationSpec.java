@@ -1,6 +1,6 @@
 package io.akkord.core.graph;
 
-import io.akkord.api.Awaited;
+import io.akkord.api.internal.Awaited;
 import io.akkord.api.internal.Declaration;
 import java.lang.invoke.MethodHandleInfo;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.akkord.core.graph;
 
-import io.akkord.api.Parts;
+import io.akkord.api.internal.ExchangeInputs;
 import io.akkord.core.collection.IntColumn;
 import java.util.Arrays;
 
@@ -21,9 +21,9 @@ public final class PartColumn {
 
     private final IntColumn parts = new IntColumn();
 
-    /** The index that an entry names, without {@link Parts#LAST}. */
+    /** The index that an entry names, without {@link ExchangeInputs#LAST_PART}. */
     public static int index(int part) {
-        return part == WHOLE ? WHOLE : part & ~Parts.LAST;
+        return part == WHOLE ? WHOLE : part & ~ExchangeInputs.LAST_PART;
     }
 
     /** Whether a result of so many parts has what an entry names. */

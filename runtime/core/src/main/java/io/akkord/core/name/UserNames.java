@@ -1,7 +1,7 @@
 package io.akkord.core.name;
 
 import io.akkord.api.GraphId;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import java.util.regex.Pattern;
 
 /** Tells the names that users gave from the ids that sessions and the runtime make up. */

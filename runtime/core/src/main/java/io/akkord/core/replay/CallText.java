@@ -1,6 +1,6 @@
 package io.akkord.core.replay;
 
-import io.akkord.api.Awaited;
+import io.akkord.api.internal.Awaited;
 import io.akkord.core.await.WaitRules;
 import io.akkord.core.graph.AwaitedCodec;
 import io.akkord.core.graph.GraphSegment;

@@ -1,6 +1,6 @@
 package io.akkord.core.space;
 
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

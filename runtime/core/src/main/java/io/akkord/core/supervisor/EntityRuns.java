@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor;
 
-import io.akkord.api.Awaited;
-import io.akkord.api.EntityGraph;
+import io.akkord.api.internal.Awaited;
+import io.akkord.api.internal.EntityGraph;
 import io.akkord.core.await.Given;
 import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.AwaitedCodec;
@@ -49,7 +49,7 @@ public final class EntityRuns {
 
     private boolean calls(int task, String method) {
         OperationSpec operation = state.graph().operation(task);
-        return operation.methodName().equals(method) && operation.className().equals(EntityGraph.class.getName());
+        return operation.methodName().equals(method) && operation.className().equals(EntityGraph.STORED_NAME);
     }
 
     private boolean isEndOfCall(int task) {

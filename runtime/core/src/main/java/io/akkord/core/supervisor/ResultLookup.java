@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor;
 
-import io.akkord.api.EntityGraph;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.internal.EntityGraph;
 import io.akkord.core.await.KeptAnswer;
 import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.CallTable;

@@ -1,6 +1,6 @@
 package io.akkord.core.supervisor;
 
-import io.akkord.api.Awaited;
+import io.akkord.api.internal.Awaited;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.CallHeader.Reuse;

@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor;
 
-import io.akkord.api.Awaited;
-import io.akkord.api.EntityGraph;
+import io.akkord.api.internal.Awaited;
+import io.akkord.api.internal.EntityGraph;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.supervisor.state.GraphView;

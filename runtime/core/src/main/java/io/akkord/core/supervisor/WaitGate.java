@@ -1,6 +1,6 @@
 package io.akkord.core.supervisor;
 
-import io.akkord.api.Awaited;
+import io.akkord.api.internal.Awaited;
 import io.akkord.core.await.Given;
 import io.akkord.core.await.Waiters;
 import io.akkord.core.collection.IntList;

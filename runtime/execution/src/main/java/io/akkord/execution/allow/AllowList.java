@@ -1,12 +1,12 @@
 package io.akkord.execution.allow;
 
 import io.akkord.api.EffectToken;
-import io.akkord.api.EntityGraph;
 import io.akkord.api.GraphId;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Schedule;
 import io.akkord.api.Update;
 import io.akkord.api.internal.CallDigest;
+import io.akkord.api.internal.EntityGraph;
 import io.akkord.execution.kotlin.KotlinClasses;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
@@ -94,7 +94,7 @@ public final class AllowList {
     private AllowList(List<String> entries, boolean everything) {
         this.everything = everything;
         entries.forEach(this::add);
-        classes.add(EntityGraph.class.getName());
+        classes.add(EntityGraph.STORED_NAME);
     }
 
     /** Allows all: for sessions inside one process, where the program already runs what it likes. */

@@ -1,8 +1,6 @@
 package io.akkord.execution.call;
 
-import io.akkord.api.Awaited;
 import io.akkord.api.Coordination;
-import io.akkord.api.CurrentSession;
 import io.akkord.api.Durability;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphFilter;
@@ -16,12 +14,15 @@ import io.akkord.api.Operation;
 import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
-import io.akkord.api.StandingGraphs;
 import io.akkord.api.Step;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.ApplicationTransaction;
+import io.akkord.api.internal.Awaited;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.RuntimeSession;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.api.internal.TaskSearch;
 import io.akkord.api.internal.WorkflowSession;
 import io.akkord.api.internal.memory.OutOfMemory;
@@ -272,7 +273,7 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     public <T> Task<T> publish(String name, Task<T> task) {
         Task<T> published = published(name);
         actions.on(
-                ((Awaited.Result) published.awaited().orElseThrow()).graph(),
+                ((Awaited.Result) ApiAccess.INSTANCE.awaited(published).orElseThrow()).graph(),
                 "publish",
                 () -> outer().publish(name, task));
         return published;

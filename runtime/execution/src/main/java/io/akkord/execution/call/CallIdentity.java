@@ -1,7 +1,7 @@
 package io.akkord.execution.call;
 
-import io.akkord.api.Awaited;
 import io.akkord.api.OperationRefusedException;
+import io.akkord.api.internal.Awaited;
 import io.akkord.api.internal.Declaration;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;

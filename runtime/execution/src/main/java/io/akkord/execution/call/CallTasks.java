@@ -1,7 +1,7 @@
 package io.akkord.execution.call;
 
-import io.akkord.api.Awaited;
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.Awaited;
 import io.akkord.core.graph.AwaitedCodec;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;

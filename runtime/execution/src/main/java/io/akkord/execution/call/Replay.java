@@ -1,6 +1,6 @@
 package io.akkord.execution.call;
 
-import io.akkord.api.Awaited;
+import io.akkord.api.internal.Awaited;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.CallHeader;
 import io.akkord.core.graph.growth.CallHeader.Position;

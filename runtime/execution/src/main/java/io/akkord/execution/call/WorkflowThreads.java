@@ -1,7 +1,7 @@
 package io.akkord.execution.call;
 
-import io.akkord.api.CurrentSession;
 import io.akkord.api.Session;
+import io.akkord.api.internal.CurrentSession;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

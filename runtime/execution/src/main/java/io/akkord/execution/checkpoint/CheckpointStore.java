@@ -1,6 +1,7 @@
 package io.akkord.execution.checkpoint;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.core.supervisor.host.GraphFiles;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -455,7 +456,7 @@ public final class CheckpointStore {
 
     private static Optional<GraphId> graphOf(String folder) {
         try {
-            return Optional.of(GraphId.ofKey(folder));
+            return Optional.of(ApiAccess.INSTANCE.graphIdOfKey(folder));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

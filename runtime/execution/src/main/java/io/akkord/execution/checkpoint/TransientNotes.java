@@ -1,6 +1,7 @@
 package io.akkord.execution.checkpoint;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.ApiAccess;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ public final class TransientNotes {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(SUFFIX))
-                    .map(name -> GraphId.ofKey(name.substring(0, name.length() - SUFFIX.length())))
+                    .map(name -> ApiAccess.INSTANCE.graphIdOfKey(name.substring(0, name.length() - SUFFIX.length())))
                     .toList();
         } catch (NoSuchFileException e) {
             return List.of();

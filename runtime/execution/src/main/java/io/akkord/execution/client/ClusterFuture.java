@@ -3,7 +3,7 @@ package io.akkord.execution.client;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFuture;
 import io.akkord.api.TaskStatus;
-import io.akkord.api.WaitTimeoutException;
+import io.akkord.api.internal.ApiAccess;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -64,7 +64,7 @@ final class ClusterFuture<T> implements TaskFuture<T> {
         CompletableFuture<TaskFuture<T>> done = whenDone().toCompletableFuture();
         try {
             if (!gateway.runtime().await(done, limit, () -> {})) {
-                throw WaitTimeoutException.ofTask(key, limit);
+                throw ApiAccess.INSTANCE.taskTimeout(key, limit);
             }
         } finally {
             done.cancel(false);

@@ -1,12 +1,12 @@
 package io.akkord.execution.client;
 
-import io.akkord.api.CurrentSession;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Sharing;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.core.await.RunIds;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.protocol.ClientReply;

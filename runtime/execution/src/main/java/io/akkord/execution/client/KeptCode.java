@@ -2,7 +2,7 @@ package io.akkord.execution.client;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;

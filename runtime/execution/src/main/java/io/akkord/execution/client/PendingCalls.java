@@ -4,6 +4,7 @@ import io.akkord.api.AkkordException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Results;
 import io.akkord.api.WaitTimeoutException;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.core.message.DurationText;
 import java.time.Duration;
@@ -69,7 +70,7 @@ final class PendingCalls {
             if (isInTime) {
                 return Results.await(result);
             }
-            throw WaitTimeoutException.ofCall(graph.id(), limit);
+            throw ApiAccess.INSTANCE.callTimeout(graph.id(), limit);
         });
     }
 

@@ -1,7 +1,6 @@
 package io.akkord.execution.client;
 
 import io.akkord.api.AkkordException;
-import io.akkord.api.EntityGraph;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphDamagedException;
 import io.akkord.api.GraphId;
@@ -10,6 +9,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.EntityGraph;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.attribute.RefusalException;
 import io.akkord.core.protocol.ClientReply;

@@ -2,10 +2,10 @@ package io.akkord.execution.coordination;
 
 import io.akkord.api.Coordination;
 import io.akkord.api.FencedLock;
-import io.akkord.api.Limit;
 import io.akkord.api.SharedEvent;
 import io.akkord.api.SharedQueue;
 import io.akkord.api.SharedVariable;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.core.coordination.Answer;
 import io.akkord.core.coordination.Ask;
 import io.akkord.execution.value.ValueCodec;
@@ -17,7 +17,7 @@ record NamedObjects(CoordinationClient client, ValueCodec codec) implements Coor
 
     @Override
     public FencedLock lock(String name) {
-        return new NamedLock(client, Limit.checkName(name));
+        return new NamedLock(client, ApiAccess.INSTANCE.checkLimitName(name));
     }
 
     @Override
@@ -36,7 +36,7 @@ record NamedObjects(CoordinationClient client, ValueCodec codec) implements Coor
     }
 
     private <T> NamedValues<T> values(String kind, String name, Class<T> type) {
-        return new NamedValues<>(client, codec, kind + " " + Limit.checkName(name), type);
+        return new NamedValues<>(client, codec, kind + " " + ApiAccess.INSTANCE.checkLimitName(name), type);
     }
 
     private record NamedQueue<T>(NamedValues<T> values) implements SharedQueue<T> {

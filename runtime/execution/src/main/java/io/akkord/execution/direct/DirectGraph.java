@@ -1,15 +1,16 @@
 package io.akkord.execution.direct;
 
 import io.akkord.api.AkkordException;
-import io.akkord.api.Awaited;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
-import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.ApiAccess;
+import io.akkord.api.internal.Awaited;
+import io.akkord.api.internal.StandingGraphs;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Holds;
 import io.akkord.core.graph.PartColumn;
 import java.util.ArrayDeque;
@@ -78,7 +79,7 @@ final class DirectGraph implements AutoCloseable {
     }
 
     /** Returns when the graph has its output, or a task has failed. */
-    void run(Task<?> output, Executor pool, TaskEnvironment environment) {
+    void run(Task<?> output, Executor pool, WorkerEnvironment environment) {
         boolean hasCompleted = false;
         try {
             DirectTask last = add(output);
@@ -145,7 +146,7 @@ final class DirectGraph implements AutoCloseable {
         }
     }
 
-    private void start(DirectTask task, Executor pool, TaskEnvironment environment) {
+    private void start(DirectTask task, Executor pool, WorkerEnvironment environment) {
         if (task.needsSlot()) {
             boolean isAmongFirst = ++calls <= MOST_PLAIN_RESULTS;
             Attempt attempt = new Attempt(task, () -> call(task, environment, isAmongFirst));
@@ -153,7 +154,7 @@ final class DirectGraph implements AutoCloseable {
             pool.execute(attempt);
             return;
         }
-        if (task.task.awaited().orElse(null) instanceof Awaited.Result result) {
+        if (ApiAccess.INSTANCE.awaited(task.task).orElse(null) instanceof Awaited.Result result) {
             task.result = others.apply(result.graph()).find(result.key())::read;
         } else if (task.task.kind() == Task.Kind.AWAIT) {
             throw DirectSession.unsupported("a timer or a signal");
@@ -162,10 +163,10 @@ final class DirectGraph implements AutoCloseable {
     }
 
     /** Runs in a slot. */
-    private DirectResults.Kept call(DirectTask task, TaskEnvironment environment, boolean isAmongFirst)
+    private DirectResults.Kept call(DirectTask task, WorkerEnvironment environment, boolean isAmongFirst)
             throws Exception {
         try (Holds holds = new Holds();
-                TaskEnvironment.Binding bound = environment.bind(holds)) {
+                WorkerEnvironment.Binding bound = environment.bind(holds)) {
             Object value = task.call();
             if (task.task.kind() == Task.Kind.GROW
                     || (isAmongFirst && holds.files().isEmpty())) {

@@ -12,9 +12,9 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
-import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.StandingGraphs;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -39,7 +39,7 @@ public final class DirectSession implements Session {
     private static final int PATIENCE_SECONDS = 2;
 
     private final Provisions provisions;
-    private final TaskEnvironment environment;
+    private final WorkerEnvironment environment;
     private final ThreadPoolExecutor pool;
     private final DirectResults results;
     private final Map<GraphId, DirectGraph> submitted = new ConcurrentHashMap<>();
@@ -57,7 +57,7 @@ public final class DirectSession implements Session {
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
                 DirectSession::daemon);
-        this.environment = new TaskEnvironment(provisions, () -> limits.slots() - pool.getActiveCount());
+        this.environment = new WorkerEnvironment(provisions, () -> limits.slots() - pool.getActiveCount());
         this.results = new DirectResults(provisions, resultMemory);
     }
 

@@ -12,6 +12,7 @@ import io.akkord.api.Operation7;
 import io.akkord.api.Operation8;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.Declaration;
 import io.akkord.api.internal.ExchangeInputs;
 import io.akkord.api.internal.ExchangeProducers;
@@ -43,7 +44,7 @@ final class DirectTask {
     DirectResults.@Nullable Kept result;
 
     DirectTask(Task<?> task, int number) {
-        if (task.choice().isPresent()
+        if (ApiAccess.INSTANCE.choice(task).isPresent()
                 || task.kind() == Task.Kind.METHOD
                 || task.kind() == Task.Kind.ANSWER
                 || !task.options().limits().isEmpty()) {

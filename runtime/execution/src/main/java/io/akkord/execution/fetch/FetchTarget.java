@@ -1,6 +1,6 @@
 package io.akkord.execution.fetch;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Holds;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.result.ResultStore;
@@ -13,13 +13,13 @@ public record FetchTarget(
         ValueCodec codec,
         ResultStore results,
         CheckpointStore checkpoints,
-        TaskEnvironment environment,
+        WorkerEnvironment environment,
         TransferListener transfers) {
 
     /** The same intake, whose blobs go to the worker's scratch folder and into these holds. */
     <T> Intake<T> into(Holds holds, Intake<T> intake) {
         return (body, length) -> {
-            try (TaskEnvironment.Binding bound = environment.bind(holds)) {
+            try (WorkerEnvironment.Binding bound = environment.bind(holds)) {
                 return intake.take(body, length);
             }
         };

@@ -2,7 +2,7 @@ package io.akkord.execution.fetch;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Holds;
 import io.akkord.execution.fetch.TransferListener.Way;
 import io.akkord.execution.log.LogFields;
@@ -61,7 +61,7 @@ public final class PartsArrival {
     }
 
     public List<ReceivedPart> readStored(int position) {
-        try (TaskEnvironment.Binding bound = target.environment().bind(holds)) {
+        try (WorkerEnvironment.Binding bound = target.environment().bind(holds)) {
             ValueCodec codec = target.codec();
             List<EncodedSource> found = new StoredResults(target.checkpoints())
                     .parts(new GraphId(graph), tasks[position], parts[position])

@@ -1,11 +1,11 @@
 package io.akkord.execution.inline;
 
 import io.akkord.api.Coordination;
-import io.akkord.api.CurrentSession;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.allow.AllowList;

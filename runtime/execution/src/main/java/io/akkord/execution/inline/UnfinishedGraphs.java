@@ -1,7 +1,7 @@
 package io.akkord.execution.inline;
 
 import io.akkord.api.GraphId;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.ArrayList;
 import java.util.Collections;

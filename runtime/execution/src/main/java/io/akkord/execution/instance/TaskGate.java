@@ -1,6 +1,6 @@
 package io.akkord.execution.instance;
 
-import io.akkord.api.CurrentSession;
+import io.akkord.api.internal.CurrentSession;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;

@@ -1,10 +1,10 @@
 package io.akkord.execution.operation;
 
 import io.akkord.api.Operation;
-import io.akkord.api.TaskCodec;
 import io.akkord.api.internal.StateCodec;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.api.internal.TaskCodec;
 import io.akkord.core.graph.CapturedValues;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.TableCodec;
@@ -88,7 +88,7 @@ final class LibraryCodec extends TaskCodec implements StateCodec {
     }
 
     @Override
-    protected Operation function(byte[] name) {
+    public Operation function(byte[] name) {
         OperationSpec spec = TableCodec.readOperation(new PackedReader(name));
         return spec.captured().length == 0
                 ? stateless.computeIfAbsent(ByteBuffer.wrap(name), unknown -> resolve(spec))

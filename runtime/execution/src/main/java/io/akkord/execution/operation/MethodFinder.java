@@ -1,6 +1,7 @@
 package io.akkord.execution.operation;
 
-import io.akkord.api.EntityGraph;
+import io.akkord.api.internal.EntityGraph;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
@@ -10,6 +11,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,7 +46,7 @@ final class MethodFinder {
      * have returned: so chunks of arrays and samples of images pass between them without being copied.
      */
     boolean isOwn(OperationSpec spec) {
-        return spec.className().equals(EntityGraph.class.getName())
+        return spec.className().equals(EntityGraph.STORED_NAME)
                 || (names.isOfLibrary(spec.className()) && !spec.className().startsWith("io.akkord.api."));
     }
 
@@ -76,10 +78,10 @@ final class MethodFinder {
         MethodType type = typeOf(spec, present);
         MethodHandles.Lookup lookup = lookupIn(owner);
         MethodHandle handle;
-        int modifiers;
+        MethodHandleInfo info;
         try {
             handle = find(lookup, owner, present, type);
-            modifiers = lookup.revealDirect(handle).getModifiers();
+            info = lookup.revealDirect(handle);
         } catch (NoSuchMethodException e) {
             throw new OperationMissingException(
                     "operation " + spec.displayName() + ": class " + spec.className() + " on this node has no method "
@@ -98,10 +100,17 @@ final class MethodFinder {
                             + " cannot be called from here: " + e.getMessage(),
                     e);
         }
-        if (!allowed.permitsMethod(spec.className(), owner, spec.methodName(), spec.signature(), modifiers)) {
+        if (!allowed.permitsMethod(spec.className(), owner, spec.methodName(), spec.signature(), info.getModifiers())
+                && !(allowed.permitsValue(spec.className()) && isWorkerCallable(info, lookup))) {
             throw allowed.refusal(spec.className(), spec.methodName(), spec.signature());
         }
         return handle.asFixedArity();
+    }
+
+    private static boolean isWorkerCallable(MethodHandleInfo info, MethodHandles.Lookup lookup) {
+        Class<?> outermost = info.getDeclaringClass().getNestHost();
+        return (Modifier.isPublic(info.getModifiers()) && outermost.isAnnotationPresent(WorkerCallable.class))
+                || info.reflectAs(Executable.class, lookup).isAnnotationPresent(WorkerCallable.class);
     }
 
     private static MethodHandle find(MethodHandles.Lookup lookup, Class<?> owner, Method method, MethodType type)

@@ -1,6 +1,6 @@
 package io.akkord.execution.result;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Holds;
 import io.akkord.api.internal.scratch.ScratchFile;
 import io.akkord.core.graph.PartColumn;
@@ -20,7 +20,7 @@ record StreamedResult(HeldResult held, ValueCodec codec) {
     /** For the task that this thread runs. */
     Optional<Stored> get(int part, boolean shares) {
         return inMemory(part)
-                .filter(value -> TaskEnvironment.holds().add(filesOf(value)))
+                .filter(value -> WorkerEnvironment.holds().add(filesOf(value)))
                 .map(value -> new Stored(value.read(codec, shares)))
                 .or(() -> spilled(part).map(source -> new Stored(source.decode(codec))));
     }

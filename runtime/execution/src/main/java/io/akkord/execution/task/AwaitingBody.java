@@ -1,7 +1,7 @@
 package io.akkord.execution.task;
 
 import io.akkord.api.AkkordException;
-import io.akkord.api.Awaited;
+import io.akkord.api.internal.Awaited;
 import io.akkord.core.await.Arrival;
 import io.akkord.core.await.Given;
 import io.akkord.core.await.WaitRules;

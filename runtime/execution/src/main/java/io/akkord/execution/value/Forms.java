@@ -2,6 +2,7 @@ package io.akkord.execution.value;
 
 import io.akkord.api.Blob;
 import io.akkord.api.Portable;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.bean.RefusedClasses;
 import io.akkord.execution.value.convert.Converters;
@@ -87,7 +88,11 @@ final class Forms {
         TABLE.add(Tags.SINGLETON, SingletonForm::read);
         TABLE.add(Tags.CONSTANT, SingletonForm::readConstant);
         TABLE.add(Tags.CONVERTED, ConvertedForm::read);
-        TABLE.add(Tags.PORTABLE, Portable.class, ValueWriter::function, in -> Portable.named(in.bytes()));
+        TABLE.add(
+                Tags.PORTABLE,
+                Portable.class,
+                ValueWriter::function,
+                in -> ApiAccess.INSTANCE.portableNamed(in.bytes()));
     }
 
     /** Less common classes of the JDK, none of them an enum, record or collection. Their forms are made on first use. */

@@ -1,6 +1,7 @@
 package io.akkord.execution.value;
 
 import io.akkord.api.Blob;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.scratch.ScratchFile;
 import io.akkord.execution.value.bytes.ByteSink;
 import java.io.IOException;
@@ -61,7 +62,7 @@ public final class ValueDigest implements ByteSink {
         sinceBlob.reset();
         bytesSinceBlob = 0;
         size += blob.size();
-        blob.file().ifPresent(files::add);
+        ApiAccess.INSTANCE.file(blob).ifPresent(files::add);
     }
 
     public ValueCodec.Digest digest() {

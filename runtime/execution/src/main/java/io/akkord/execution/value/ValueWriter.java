@@ -1,6 +1,7 @@
 package io.akkord.execution.value;
 
 import io.akkord.api.Portable;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.GraphFeature;
 import io.akkord.core.graph.FormatVersion;
 import io.akkord.execution.instance.NamedInstances;
@@ -250,11 +251,11 @@ final class ValueWriter extends ByteWriter {
     }
 
     void function(Portable<?> function) {
-        byte[] name = function.name(unnamed -> {
+        byte[] name = ApiAccess.INSTANCE.nameOf(function, unnamed -> {
             if (naming == null) {
                 throw new Unencodable("a function can be encoded only when a graph is submitted; pass it as a literal");
             }
-            return naming.of(unnamed, function.isImpure());
+            return naming.of(unnamed, ApiAccess.INSTANCE.isImpure(function));
         });
         unsigned(name.length);
         raw(name);

@@ -1,7 +1,7 @@
 package io.akkord.execution.worker;
 
-import io.akkord.api.CurrentSession;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.CurrentSession;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.memory.HeapReserve;
 import io.akkord.api.internal.scratch.Holds;
 import io.akkord.core.worker.state.TaskRow;
@@ -44,11 +44,11 @@ public final class TaskExecution {
     }
 
     /** Gives this thread the session and the environment that {@link #compute} needs, until the binding is closed. */
-    public TaskEnvironment.Binding bind(TaskEnvironment environment) {
+    public WorkerEnvironment.Binding bind(WorkerEnvironment environment) {
         CurrentSession session = CurrentSession.bind(calls::session);
         CommitBarrier barrier =
                 CommitBarrier.bind(() -> worker.awaitCommit(carrier.row().graphId()));
-        TaskEnvironment.Binding given = environment.bind(blobs);
+        WorkerEnvironment.Binding given = environment.bind(blobs);
         OutageWaits before = OutageWaits.ofThisThread();
         OutageWaits.bind(new FileServerWaits(worker, carrier));
         return () -> {

@@ -2,7 +2,7 @@ package io.akkord.execution.worker;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.lease.LeaseTimes;
 import io.akkord.core.message.Failure;
@@ -71,7 +71,7 @@ public abstract class Worker implements CallingBody.Worker {
 
     protected abstract CheckpointStore checkpoints();
 
-    protected abstract TaskEnvironment environment();
+    protected abstract WorkerEnvironment environment();
 
     protected abstract ResultClient transferClient();
 

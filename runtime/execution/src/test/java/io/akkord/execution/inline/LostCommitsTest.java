@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.EffectToken;
 import io.akkord.api.Entity;
-import io.akkord.api.EntityGraph;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.OpenGraph;
@@ -13,6 +12,7 @@ import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.Update;
+import io.akkord.api.internal.EntityGraph;
 import io.akkord.api.internal.Updates;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.Timeline;

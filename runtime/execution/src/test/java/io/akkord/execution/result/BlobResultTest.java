@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Blob;
 import io.akkord.api.Parts;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.ApiAccess;
+import io.akkord.api.internal.ExchangeInputs;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Holds;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.api.internal.scratch.ScratchFolder;
@@ -54,12 +56,12 @@ class BlobResultTest {
 
     private final Holds task = new Holds();
     private Provisions provisions;
-    private TaskEnvironment.Binding bound;
+    private WorkerEnvironment.Binding bound;
 
     @BeforeEach
     void beginTask() {
         provisions = new Provisions(directory, new Provisions.Limits(1, 1, List.of()), bytes -> {});
-        bound = new TaskEnvironment(provisions).bind(task);
+        bound = new WorkerEnvironment(provisions).bind(task);
     }
 
     @AfterEach
@@ -174,7 +176,7 @@ class BlobResultTest {
                 }
             });
             assertThat(written).isEqualTo(Blob.of(bytes));
-            assertThat(written.file().isPresent()).isEqualTo(size > Blob.SMALL_BYTES);
+            assertThat(ApiAccess.INSTANCE.file(written).isPresent()).isEqualTo(size > Blob.SMALL_BYTES);
         }
         task.close();
 
@@ -215,7 +217,8 @@ class BlobResultTest {
             endTaskWith(store, Parts.of(Blob.writeAll(5, (index, out) -> out.write(bytes(index * 30_000)))));
             assertThat(files()).hasSize(1);
             try (Holds fetch = Holds.packing();
-                    TaskEnvironment.Binding fetching = TaskEnvironment.current().bind(fetch)) {
+                    WorkerEnvironment.Binding fetching =
+                            WorkerEnvironment.current().bind(fetch)) {
                 for (int part = 0; part < 5; part++) {
                     store.parts().put("g", 1, part, sent(store, part).receive(CODEC));
                 }
@@ -247,7 +250,8 @@ class BlobResultTest {
             assertThat(CODEC.encodeTo(parts, skippingZeros(sparse))).isEqualTo(CODEC.digestAndSize(parts));
         }
         assertThat(EncodedParts.encode(huge, CODEC).size()).isGreaterThan(Integer.MAX_VALUE);
-        assertThat(EncodedParts.read(file, 0, new int[] {0, 2, 3 | Parts.LAST}).orElseThrow())
+        assertThat(EncodedParts.read(file, 0, new int[] {0, 2, 3 | ExchangeInputs.LAST_PART})
+                        .orElseThrow())
                 .map(part -> part.decode(CODEC))
                 .containsExactly("first", "third", parts.toList().get(3));
         assertThatThrownBy(() -> CODEC.encode(parts)).hasMessageContaining("more than 2 GiB");

@@ -3,7 +3,7 @@ package io.akkord.jdbc;
 import io.akkord.api.SettingsException;
 import io.akkord.api.internal.EncodedText;
 import io.akkord.cluster.settings.HostPort;
-import io.akkord.table.SqlScript;
+import io.akkord.table.internal.source.sql.SqlScript;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.net.URLDecoder;

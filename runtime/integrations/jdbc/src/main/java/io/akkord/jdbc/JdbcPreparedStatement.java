@@ -1,9 +1,9 @@
 package io.akkord.jdbc;
 
 import io.akkord.table.Exprs;
-import io.akkord.table.SqlScript;
 import io.akkord.table.Table;
 import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.internal.statement.SqlSession;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;

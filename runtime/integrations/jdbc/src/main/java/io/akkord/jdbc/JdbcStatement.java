@@ -1,10 +1,10 @@
 package io.akkord.jdbc;
 
-import io.akkord.table.ResultLabels;
 import io.akkord.table.Row;
-import io.akkord.table.SqlScript;
 import io.akkord.table.Table;
+import io.akkord.table.internal.TableAccess;
 import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.internal.statement.SqlSession;
 import io.akkord.table.internal.statement.StatementResult;
 import io.akkord.table.internal.value.Names;
@@ -98,7 +98,7 @@ class JdbcStatement extends JdbcObject<Statement> {
 
     /** Returns the columns with the labels that their query gave them, which may repeat. */
     static List<Column> labelled(List<Column> columns, Table query) {
-        List<String> labels = ResultLabels.of(query, Names.of(columns));
+        List<String> labels = TableAccess.INSTANCE.resultLabelsOf(query, Names.of(columns));
         return IntStream.range(0, columns.size())
                 .mapToObj(i -> new Column(labels.get(i), columns.get(i).type()))
                 .toList();

@@ -1,6 +1,6 @@
 package io.akkord.jdbc;
 
-import io.akkord.table.SqlScript;
+import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.internal.source.sql.SqlTokens;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;

@@ -1,7 +1,7 @@
 package io.akkord.spring;
 
-import io.akkord.api.CurrentSession;
 import io.akkord.api.Session;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.api.internal.view.SessionView;
 import io.akkord.cluster.node.ForwardingSession;

@@ -1,8 +1,8 @@
 package io.akkord.spring;
 
-import io.akkord.api.CurrentSession;
 import io.akkord.api.Results;
 import io.akkord.api.internal.ApplicationTransaction;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.execution.outbox.TransactionActions;
 import java.sql.Connection;

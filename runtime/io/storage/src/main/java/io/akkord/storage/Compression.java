@@ -1,5 +1,7 @@
 package io.akkord.storage;
 
+import io.akkord.storage.internal.Codecs;
+import io.akkord.storage.internal.DecompressedStream;
 import io.akkord.storage.internal.store.Location;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -76,7 +78,7 @@ public enum Compression {
     }
 
     /** Removes the compression extension from a name, so {@code a.csv.gz} becomes {@code a.csv}. */
-    public static String withoutEnding(String name) {
+    static String withoutEnding(String name) {
         return name.substring(0, name.length() - ofName(name).ending.length());
     }
 

@@ -1,6 +1,12 @@
 package io.akkord.storage;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
+import io.akkord.storage.internal.DoubleSlashes;
+import io.akkord.storage.internal.Folders;
+import io.akkord.storage.internal.Listing;
+import io.akkord.storage.internal.RangeStream;
+import io.akkord.storage.internal.Stores;
+import io.akkord.storage.internal.TableFormats;
 import io.akkord.storage.internal.store.Entry;
 import io.akkord.storage.internal.store.FlatStore;
 import io.akkord.storage.internal.store.Guard;
@@ -79,7 +85,7 @@ public final class Storage {
      * setting. It waits while a bucket or HDFS is unreachable, until the task is interrupted.
      */
     public static Storage guarded() {
-        return allowing(TaskEnvironment.current().allowedFiles());
+        return allowing(WorkerEnvironment.current().allowedFiles());
     }
 
     /**
@@ -170,7 +176,7 @@ public final class Storage {
      * Returns the files directly in a directory whose names begin with a prefix, in unspecified order. In a bucket, other
      * files add nothing to the cost.
      */
-    public List<StoredFile> filesStartingWith(String folder, String prefix) throws IOException {
+    List<StoredFile> filesStartingWith(String folder, String prefix) throws IOException {
         Location location = locate(folder);
         Store store = store(location);
         Folders folders = new Folders(store);
@@ -254,7 +260,7 @@ public final class Storage {
      * Returns the {@code Content-Type} that a web server declares for a file, which may require a request. The result
      * is empty for other stores.
      */
-    public Optional<String> contentType(StoredFile file) throws IOException {
+    Optional<String> contentType(StoredFile file) throws IOException {
         return Optional.of(store(locate(file)).contentType(file.entry())).filter(type -> !type.isEmpty());
     }
 

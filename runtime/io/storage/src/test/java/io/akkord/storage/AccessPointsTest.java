@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.internal.Surroundings;
+import io.akkord.storage.internal.OutputFolder;
 import io.akkord.storage.internal.testkit.MockS3;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

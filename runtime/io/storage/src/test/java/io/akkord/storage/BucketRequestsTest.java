@@ -5,7 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.storage.OutputFolder.Part;
+import io.akkord.storage.internal.Listing;
+import io.akkord.storage.internal.Manifest;
+import io.akkord.storage.internal.OutputFolder;
+import io.akkord.storage.internal.OutputFolder.Part;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.storage.internal.testkit.MockS3;
 import io.akkord.storage.internal.testkit.MockS3.Request;

@@ -3,6 +3,8 @@ package io.akkord.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.storage.internal.OutputFolder;
+import io.akkord.storage.internal.Walk;
 import io.akkord.storage.internal.store.LocalStore;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.storage.internal.store.Permissions;

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.storage.OutputFolder.Part;
+import io.akkord.storage.internal.Listing;
+import io.akkord.storage.internal.OutputFolder;
+import io.akkord.storage.internal.OutputFolder.Part;
 import io.akkord.storage.internal.store.Entry;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.storage.internal.store.RenamingStore;

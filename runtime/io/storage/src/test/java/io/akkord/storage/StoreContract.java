@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.storage.Storage.Content;
+import io.akkord.storage.internal.FileVersions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

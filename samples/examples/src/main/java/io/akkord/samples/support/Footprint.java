@@ -2,8 +2,8 @@ package io.akkord.samples.support;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.os.Procfs;
 import io.akkord.cluster.process.NodeProcess;
 import io.akkord.cluster.process.ProcessCluster;
@@ -54,7 +54,7 @@ public record Footprint(long peakResident, long written, long spilled) {
         return new Footprint(
                 peakResident(pid),
                 figure(pid, "io", "write_bytes:"),
-                TaskEnvironment.current().spilledBytes());
+                WorkerEnvironment.current().spilledBytes());
     }
 
     private static long figure(long pid, String file, String name) throws IOException {

@@ -1,6 +1,6 @@
 package io.akkord.api.internal.memory;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.ScratchException;
 import io.akkord.api.internal.scratch.ScratchOutput;
 import java.io.File;
@@ -37,7 +37,7 @@ public final class DiskReserve implements AutoCloseable {
 
     /** Returns the reserve on the disk of this thread's scratch folder. */
     public static DiskReserve current() {
-        return TaskEnvironment.current().shared(DiskReserve.class, () -> NONE);
+        return WorkerEnvironment.current().shared(DiskReserve.class, () -> NONE);
     }
 
     private boolean isKept() {

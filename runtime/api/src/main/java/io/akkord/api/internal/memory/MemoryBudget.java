@@ -1,7 +1,7 @@
 package io.akkord.api.internal.memory;
 
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Surroundings;
+import io.akkord.api.internal.WorkerEnvironment;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -36,7 +36,7 @@ public final class MemoryBudget implements AutoCloseable {
         this.total = total;
     }
 
-    public static MemoryBudget of(TaskEnvironment worker) {
+    public static MemoryBudget of(WorkerEnvironment worker) {
         return worker.shared(MemoryBudget.class, () -> new MemoryBudget(worker.workingMemory()));
     }
 

@@ -1,6 +1,6 @@
 package io.akkord.api.internal.memory;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import org.jspecify.annotations.Nullable;
 
 /** Says how the worker treats the task that this thread runs. */
@@ -13,7 +13,7 @@ public abstract class RunningTask {
         return CURRENT.get();
     }
 
-    public final TaskEnvironment.Binding bind() {
+    public final WorkerEnvironment.Binding bind() {
         CURRENT.set(this);
         return CURRENT::remove;
     }

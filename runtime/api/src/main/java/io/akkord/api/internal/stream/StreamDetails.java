@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a round says about its stream beyond {@link io.akkord.api.StreamFigures}. It is stored as a map, so that it can gain entries.
+ * What a round says about its stream beyond {@link io.akkord.api.internal.StreamFigures}. It is stored as a map, so that it can gain entries.
  *
  * @param losses the number of accepted losses
  * @param waitsFor the sources, sinks and lookup tables that are not available, or the empty string

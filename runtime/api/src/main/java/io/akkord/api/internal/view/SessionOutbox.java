@@ -1,6 +1,5 @@
 package io.akkord.api.internal.view;
 
-import io.akkord.api.CurrentSession;
 import io.akkord.api.Durability;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphId;
@@ -9,6 +8,7 @@ import io.akkord.api.Outbox;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.ApplicationTransaction;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.RuntimeSession;
 import java.sql.Connection;
 import java.util.Objects;

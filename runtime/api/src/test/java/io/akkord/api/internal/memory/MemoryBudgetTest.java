@@ -3,7 +3,7 @@ package io.akkord.api.internal.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +16,7 @@ class MemoryBudgetTest {
     @Test
     void onlyAFurtherReservationWaitsForReportedMemory(@TempDir Path folder) throws InterruptedException {
         try (Provisions worker = new Provisions(folder, new Provisions.Limits(100, 4, List.of()), bytes -> {})) {
-            MemoryBudget budget = MemoryBudget.of(new TaskEnvironment(worker));
+            MemoryBudget budget = MemoryBudget.of(new WorkerEnvironment(worker));
             budget.report("engine", 100);
             budget.report("cache", 50);
             assertThat(budget.isOverdrawn("engine")).isFalse();

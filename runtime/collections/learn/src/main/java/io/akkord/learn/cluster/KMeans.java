@@ -1,6 +1,7 @@
 package io.akkord.learn.cluster;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.cluster.internal.lloyd.Lloyd;
 import io.akkord.learn.cluster.internal.lloyd.Seeding;
 import io.akkord.learn.data.Dataset;
@@ -97,8 +98,9 @@ public record KMeans(int clusters, int iterations, double tolerance, long seed) 
                 .checkpointed();
     }
 
-    /** Builds the model from the last iteration. This method is public only so that workers can call it. */
-    public static Model model(Dataset data, Lloyd last) {
+    /** Builds the model from the last iteration. */
+    @WorkerCallable
+    static Model model(Dataset data, Lloyd last) {
         return new Clusters(data.layout(), last.centres(), last.inertia(), last.isSettled());
     }
 }

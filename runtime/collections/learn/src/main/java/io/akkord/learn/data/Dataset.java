@@ -6,6 +6,13 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
 import io.akkord.api.internal.GraphFeature;
+import io.akkord.api.internal.WorkerCallable;
+import io.akkord.learn.data.internal.Cut;
+import io.akkord.learn.data.internal.DatasetTraits;
+import io.akkord.learn.data.internal.Deal;
+import io.akkord.learn.data.internal.Partition;
+import io.akkord.learn.data.internal.Ranks;
+import io.akkord.learn.data.internal.SplitKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -183,7 +190,7 @@ public record Dataset(
     }
 
     /** Returns the time or group column that controls splits, if the dataset has such a column. */
-    public Optional<SplitKey> splitKey() {
+    Optional<SplitKey> splitKey() {
         return traits.flatMap(DatasetTraits::splitKey);
     }
 
@@ -337,17 +344,16 @@ public record Dataset(
         return new Dataset(stored, target, partitions, all, next.fills() ? Optional.empty() : gap, isWeighted, traits);
     }
 
-    /** Applies all transforms and returns dense rows. This method is public only so that workers can call it. */
-    public Examples transformed(Examples examples) {
+    /** Applies all transforms and returns dense rows. */
+    @WorkerCallable
+    Examples transformed(Examples examples) {
         Examples sparse = transformedSparsely(examples);
         return sparse.with(sparse.rows().dense());
     }
 
-    /**
-     * Applies all transforms and returns rows that may be sparse. This method is public only so that workers can call
-     * it.
-     */
-    public Examples transformedSparsely(Examples examples) {
+    /** Applies all transforms and returns rows that may be sparse. */
+    @WorkerCallable
+    Examples transformedSparsely(Examples examples) {
         Rows rows = examples.rows();
         for (Transform transform : transforms) {
             rows = transform.applySparse(rows);

@@ -90,7 +90,7 @@ public record Examples(Rows rows, List<String> classes, double[] labels, double[
     }
 
     /** Returns the class index of a row, or 0 if there are no classes. */
-    public int stratum(int row) {
+    int stratum(int row) {
         return classes.isEmpty() ? 0 : (int) labels[row];
     }
 

@@ -1,6 +1,7 @@
 package io.akkord.learn.data;
 
 import io.akkord.api.AkkordException;
+import io.akkord.learn.data.internal.RowRefusals;
 
 /**
  * Reports invalid training data, an invalid hyperparameter, or an unusable model file. The message explains the cause

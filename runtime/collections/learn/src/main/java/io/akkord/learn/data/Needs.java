@@ -1,5 +1,6 @@
 package io.akkord.learn.data;
 
+import io.akkord.learn.data.internal.DatasetTraits;
 import java.util.List;
 
 /**
@@ -60,14 +61,6 @@ public final class Needs {
         if (data.target().kind() != kind) {
             throw refusal(words(kind) + ", but \"" + data.target().name() + "\" was given as "
                     + words(data.target().kind()));
-        }
-        return this;
-    }
-
-    /** Requires that the rows have no sample weights. */
-    public Needs noWeights() {
-        if (data.isWeighted()) {
-            throw refusal("unweighted rows, but these have weights; leave them out");
         }
         return this;
     }

@@ -1,6 +1,8 @@
 package io.akkord.learn.data;
 
 import io.akkord.api.internal.Added;
+import io.akkord.learn.data.internal.RowRefusals;
+import io.akkord.learn.data.internal.SparseRowsBuilder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -128,7 +130,7 @@ public record Rows(
     }
 
     /** Returns these rows as a stream of dense batches. Sparse rows are converted lazily in slices of 8 MiB. */
-    public Stream<Rows> denseSlices() {
+    Stream<Rows> denseSlices() {
         return isSparse()
                 ? slices(Math.max(1, DENSE_SLICE / Math.max(1, width))).map(Rows::dense)
                 : Stream.of(this);

@@ -2,6 +2,7 @@ package io.akkord.learn.evaluate;
 
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.internal.DataAccess;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -42,7 +43,7 @@ public record ConfusionMatrix(List<String> classes, double[] cells) {
         int size = truth.classes().size();
         double[] cells = new double[size * size];
         for (int row = 0; row < predicted.length; row++) {
-            cells[truth.stratum(row) * size + (int) predicted[row]] += truth.weight(row);
+            cells[DataAccess.INSTANCE.stratum(truth, row) * size + (int) predicted[row]] += truth.weight(row);
         }
         return new ConfusionMatrix(truth.classes(), cells);
     }

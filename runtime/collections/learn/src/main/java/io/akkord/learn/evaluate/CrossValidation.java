@@ -1,6 +1,7 @@
 package io.akkord.learn.evaluate;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Split;
@@ -88,8 +89,9 @@ public record CrossValidation(List<Evaluation> folds) {
                 .map(CrossValidation::of);
     }
 
-    /** Collects the fold evaluations into a result. This method is public only so that workers can call it. */
-    public static CrossValidation of(List<Evaluation> folds) {
+    /** Collects the fold evaluations into a result. */
+    @WorkerCallable
+    static CrossValidation of(List<Evaluation> folds) {
         return new CrossValidation(folds);
     }
 

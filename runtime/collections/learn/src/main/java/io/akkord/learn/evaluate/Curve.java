@@ -2,6 +2,7 @@ package io.akkord.learn.evaluate;
 
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.internal.DataAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleBiFunction;
@@ -38,7 +39,7 @@ public record Curve(String label, double loss, Histogram histogram) {
         double[] negative = new double[probabilities.length];
         double loss = 0;
         for (int row = 0; row < probabilities.length; row++) {
-            if (truth.stratum(row) == label) {
+            if (DataAccess.INSTANCE.stratum(truth, row) == label) {
                 positive[row] = truth.weight(row);
                 loss -= truth.weight(row) * StrictMath.log(Math.max(LEAST_PROBABILITY, probabilities[row]));
             } else {

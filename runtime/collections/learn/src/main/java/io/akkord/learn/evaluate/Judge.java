@@ -1,6 +1,6 @@
 package io.akkord.learn.evaluate;
 
-import io.akkord.api.Internal;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.ImagePreprocessing;
@@ -21,11 +21,9 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * For workers: holds what a model predicts against the labels of rows with this layout and target.
- */
-@Internal
-public record Judge(Layout layout, Target target) {
+/** For workers: holds what a model predicts against the labels of rows with this layout and target. */
+@WorkerCallable
+record Judge(Layout layout, Target target) {
     public static Judge of(Dataset test) {
         if (test.target().kind() == Target.Kind.NONE) {
             throw new LearnException("an evaluation needs labels, but the data has none; create the dataset with"

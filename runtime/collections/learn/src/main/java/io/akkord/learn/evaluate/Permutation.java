@@ -1,11 +1,11 @@
 package io.akkord.learn.evaluate;
 
-import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
-import io.akkord.learn.data.Shuffle;
-import io.akkord.learn.data.SparseRowsBuilder;
+import io.akkord.learn.data.internal.Shuffle;
+import io.akkord.learn.data.internal.SparseRowsBuilder;
 import io.akkord.learn.internal.convert.FeatureMatch;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelFunction;
@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
  *
  * @param feature counts the numbers, then the texts
  */
-@Internal
-public record Permutation(int feature, int repeats, long seed) {
+@WorkerCallable
+record Permutation(int feature, int repeats, long seed) {
     /** One for each shuffle. */
     public List<Evaluation> evaluate(Judge judge, Model model, Examples pile) {
         return each(judge, model, pile, judge::compare);

@@ -3,10 +3,11 @@ package io.akkord.learn.evaluate;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
-import io.akkord.learn.data.ClassWeighting;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.internal.ClassWeighting;
 import io.akkord.learn.internal.convert.FeatureMatch;
 import io.akkord.learn.model.Model;
 import java.util.Comparator;
@@ -122,8 +123,9 @@ public record PermutationImportance(
                 Task.reduce(parts, Evaluation.FAN_IN, Permutation::plusTallies));
     }
 
-    /** Ranks the features by their scores after shuffling. This method is public only so that workers can call it. */
-    public Map<String, Double> rank(Judge judge, Evaluation whole, List<Double> shuffled) {
+    /** Ranks the features by their scores after shuffling. */
+    @WorkerCallable
+    Map<String, Double> rank(Judge judge, Evaluation whole, List<Double> shuffled) {
         List<String> features = FeatureMatch.features(judge.layout());
         Scorer used = used();
         double merit = used.merit(used.of(whole));

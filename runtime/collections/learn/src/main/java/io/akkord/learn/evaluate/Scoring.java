@@ -1,7 +1,7 @@
 package io.akkord.learn.evaluate;
 
-import io.akkord.api.Internal;
 import io.akkord.api.Task;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Makes evaluations that also have the scores of some {@link RowScorer}s. */
-@Internal
-public record Scoring(List<RowScorer> scorers) {
+@WorkerCallable
+record Scoring(List<RowScorer> scorers) {
 
     /**
      * What is known of some partitions.

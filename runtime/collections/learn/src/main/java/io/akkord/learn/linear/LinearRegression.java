@@ -2,6 +2,7 @@ package io.akkord.learn.linear;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.GraphFeature;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.internal.fitting.Require;
@@ -66,8 +67,9 @@ public record LinearRegression(double penalty) implements Learner {
                 .before(GraphFeature.REVISED_LEARNERS, () -> decomposed(data));
     }
 
-    /** Builds the model from an iterative solution. This method is public only so that workers can call it. */
-    public static Model modelOf(Dataset data, LinearFit fit) {
+    /** Builds the model from an iterative solution. */
+    @WorkerCallable
+    static Model modelOf(Dataset data, LinearFit fit) {
         return new LinearModel(data.layout(), data.target(), fit.coefficients(), fit.intercepts(), false);
     }
 
@@ -88,8 +90,9 @@ public record LinearRegression(double penalty) implements Learner {
                 .checkpointed();
     }
 
-    /** Builds the model from the merged QR decomposition. This method is public only so that workers can call it. */
-    public Model solve(Dataset data, Triangle all) {
+    /** Builds the model from the merged QR decomposition. */
+    @WorkerCallable
+    Model solve(Dataset data, Triangle all) {
         double[] coefficients = all.coefficients(penalty);
         return new LinearModel(
                 data.layout(), data.target(), coefficients, new double[] {all.intercept(coefficients)}, false);

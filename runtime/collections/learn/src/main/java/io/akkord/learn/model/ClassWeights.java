@@ -1,10 +1,11 @@
 package io.akkord.learn.model;
 
 import io.akkord.api.Task;
-import io.akkord.learn.data.ClassWeighting;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.data.internal.ClassWeighting;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -61,8 +62,9 @@ public record ClassWeights(Learner learner, boolean isBalanced, Map<String, Doub
         return Task.flatMap(ClassWeights::learn, self, weighted);
     }
 
-    /** Applies the class weights to a dataset. This method is public only so that workers can call it. */
-    public Dataset weigh(Dataset data, double[] totals) {
+    /** Applies the class weights to a dataset. */
+    @WorkerCallable
+    Dataset weigh(Dataset data, double[] totals) {
         double mean =
                 DoubleStream.of(totals).filter(total -> total > 0).average().orElseThrow();
         List<String> classes = data.target().classes();
@@ -74,8 +76,9 @@ public record ClassWeights(Learner learner, boolean isBalanced, Map<String, Doub
                         .toList());
     }
 
-    /** Returns the training task of the wrapped learner. This method is public only so that workers can call it. */
-    public Task<Model> learn(Dataset weighted) {
+    /** Returns the training task of the wrapped learner. */
+    @WorkerCallable
+    Task<Model> learn(Dataset weighted) {
         return learner.fit(weighted);
     }
 }

@@ -6,6 +6,7 @@ import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.internal.image.FittedImage;
 import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -50,8 +51,10 @@ public final class ModelFunction implements Function<Rows, Predictions>, AutoClo
             }
             return !rows.isSparse() || predictor.takesSparse()
                     ? predictor.predict(rows)
-                    : Predictions.joined(
-                            rows.denseSlices().map(predictor::predict).toList());
+                    : Predictions.joined(DataAccess.INSTANCE
+                            .denseSlices(rows)
+                            .map(predictor::predict)
+                            .toList());
         } finally {
             use.readLock().unlock();
         }

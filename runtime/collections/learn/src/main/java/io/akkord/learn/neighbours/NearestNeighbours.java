@@ -1,6 +1,7 @@
 package io.akkord.learn.neighbours;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
@@ -65,8 +66,9 @@ public record NearestNeighbours(int neighbours, boolean isByDistance) implements
         }
     }
 
-    /** Builds the model from the training examples. This method is public only so that workers can call it. */
-    public Model keep(Dataset data, Examples all) {
+    /** Builds the model from the training examples. */
+    @WorkerCallable
+    Model keep(Dataset data, Examples all) {
         return new Neighbourhood(data.layout(), data.target(), this, all);
     }
 }

@@ -5,6 +5,7 @@ import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.internal.fitting.Interrupts;
 import io.akkord.learn.internal.fitting.SparsePredictor;
 import io.akkord.learn.internal.matrix.ColumnIndex;
@@ -84,7 +85,8 @@ public record Neighbourhood(Layout layout, Target target, NearestNeighbours sett
         double total = 0;
         for (Neighbour neighbour : nearest) {
             double say = known.weight(neighbour.row) * closeness(neighbour, nearest.get(0));
-            sums[known.stratum(neighbour.row)] += target.hasClasses() ? say : say * known.labels()[neighbour.row];
+            sums[DataAccess.INSTANCE.stratum(known, neighbour.row)] +=
+                    target.hasClasses() ? say : say * known.labels()[neighbour.row];
             total += say;
         }
         for (int i = 0; i < sums.length; i++) {

@@ -13,7 +13,7 @@ import io.akkord.learn.onnx.internal.LayerFeatures;
 import io.akkord.learn.onnx.internal.LayerSource;
 import io.akkord.learn.onnx.internal.format.OnnxFile;
 import io.akkord.learn.prepare.Preparation;
-import io.akkord.learn.prepare.PreparedModel;
+import io.akkord.learn.prepare.internal.PrepareAccess;
 import io.akkord.storage.Storage;
 
 /**
@@ -78,7 +78,7 @@ public record Embedding(String url, String layer, ImagePreprocessing images, Str
     public Model before(Model fitted) {
         fitted.layout().requireSameAs(Layout.ofShape(width));
         LayerFeatures features = source().features(images);
-        return PreparedModel.of(features.pixels().layout(), features, fitted);
+        return PrepareAccess.INSTANCE.preparedModelOf(features.pixels().layout(), features, fitted);
     }
 
     private LayerSource source() {

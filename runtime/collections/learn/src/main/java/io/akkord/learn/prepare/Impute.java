@@ -2,6 +2,7 @@ package io.akkord.learn.prepare;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
@@ -45,23 +46,23 @@ public record Impute(@Added Optional<List<String>> columns) implements Preparati
         return Task.combine(Impute::filling, given, chosen, Moments.ofAll(data), Task.gather(gaps));
     }
 
-    /** Marks the features that this step imputes. This method is public only so that workers can call it. */
-    public boolean[] choose(Dataset data) {
+    /** Marks the features that this step imputes. */
+    @WorkerCallable
+    boolean[] choose(Dataset data) {
         return Feature.choose(data.layout(), columns);
     }
 
-    /**
-     * Returns whether any unselected feature has a missing value. This method is public only so that workers can call
-     * it.
-     */
-    public static boolean hasOtherGaps(boolean[] chosen, Examples examples) {
+    /** Returns whether any unselected feature has a missing value. */
+    @WorkerCallable
+    static boolean hasOtherGaps(boolean[] chosen, Examples examples) {
         Rows rows = examples.rows();
         return IntStream.range(0, rows.values().length)
                 .anyMatch(at -> Double.isNaN(rows.values()[at]) && !chosen[rows.column(at)]);
     }
 
-    /** Builds the fitted step from the feature means. This method is public only so that workers can call it. */
-    public static Transform filling(Dataset data, boolean[] chosen, Moments moments, List<Boolean> otherGaps) {
+    /** Builds the fitted step from the feature means. */
+    @WorkerCallable
+    static Transform filling(Dataset data, boolean[] chosen, Moments moments, List<Boolean> otherGaps) {
         double[] values = IntStream.range(0, chosen.length)
                 .mapToDouble(column -> chosen[column] ? moments.means()[column] : Double.NaN)
                 .toArray();

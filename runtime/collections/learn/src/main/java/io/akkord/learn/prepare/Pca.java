@@ -2,6 +2,7 @@ package io.akkord.learn.prepare;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.GraphFeature;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.array.Block;
 import io.akkord.array.Chunks;
 import io.akkord.array.Create;
@@ -11,9 +12,9 @@ import io.akkord.array.Slice;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.data.Partition;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.data.internal.Partition;
 import io.akkord.learn.internal.matrix.Covariance;
 import io.akkord.learn.internal.matrix.Decompositions;
 import io.akkord.learn.internal.matrix.Lanczos;
@@ -76,10 +77,9 @@ public record Pca(int count) implements Preparation {
                 .before(GraphFeature.SPARSE_DATASETS, () -> decomposed(data));
     }
 
-    /**
-     * Finds the components of sparse rows by Lanczos iteration. This method is public only so that workers can call it.
-     */
-    public Transform iterated(Dataset data, List<Examples> partitions) {
+    /** Finds the components of sparse rows by Lanczos iteration. */
+    @WorkerCallable
+    Transform iterated(Dataset data, List<Examples> partitions) {
         Moments moments =
                 partitions.stream().map(Moments::of).reduce(Moments::plus).orElseThrow();
         double unbiased = data.count() / (data.count() - 1.0);
@@ -116,8 +116,9 @@ public record Pca(int count) implements Preparation {
                 svd.vt().slice(Slice.to(count), Slice.all()).task());
     }
 
-    /** Centers and weights the rows of one partition. This method is public only so that workers can call it. */
-    public static Block centre(Moments moments, Examples examples) {
+    /** Centers and weights the rows of one partition. */
+    @WorkerCallable
+    static Block centre(Moments moments, Examples examples) {
         int width = examples.rows().width();
         double[] numbers = examples.rows().numbers();
         double[] centred = new double[numbers.length];
@@ -130,8 +131,9 @@ public record Pca(int count) implements Preparation {
         return Block.of(centred, examples.count(), width);
     }
 
-    /** Builds the fitted step from the SVD. This method is public only so that workers can call it. */
-    public static Transform components(Dataset data, Moments moments, Block singular, Block directions) {
+    /** Builds the fitted step from the SVD. */
+    @WorkerCallable
+    static Transform components(Dataset data, Moments moments, Block singular, Block directions) {
         double unbiased = data.count() / (data.count() - 1.0);
         double[] variances = DoubleStream.of(singular.doubles())
                 .map(value -> value * value * unbiased)

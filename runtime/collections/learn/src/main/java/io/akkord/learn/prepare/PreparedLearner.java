@@ -1,6 +1,7 @@
 package io.akkord.learn.prepare;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.model.Learner;
@@ -23,10 +24,9 @@ public record PreparedLearner(Preparation step, Learner learner) implements Lear
         return Task.combine(PreparedModel::of, Task.literal(data).map(Dataset::layout), fitted, model);
     }
 
-    /**
-     * Returns the training task for the transformed dataset. This method is public only so that workers can call it.
-     */
-    public static Task<Model> learn(Learner learner, Dataset prepared) {
+    /** Returns the training task for the transformed dataset. */
+    @WorkerCallable
+    static Task<Model> learn(Learner learner, Dataset prepared) {
         return learner.fit(prepared);
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.learn.prepare;
 
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Rows;
@@ -34,8 +35,9 @@ public record PreparedModel(Layout layout, List<Transform> steps, Model model) i
         steps = List.copyOf(steps);
     }
 
-    /** Prepends a fitted step to a model. This method is public only so that workers can call it. */
-    public static Model of(Layout layout, Transform first, Model model) {
+    /** Prepends a fitted step to a model. */
+    @WorkerCallable
+    static Model of(Layout layout, Transform first, Model model) {
         if (model instanceof PreparedModel rest) {
             List<Transform> all =
                     Stream.concat(Stream.of(first), rest.steps.stream()).toList();

@@ -1,6 +1,7 @@
 package io.akkord.learn.search;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.model.Learner;
@@ -13,16 +14,15 @@ import io.akkord.learn.model.Model;
  * @param learner the learner with its hyperparameters set
  */
 public record Candidate(String title, Learner learner) {
-    /** Returns the training task of this candidate. This method is public only so that workers can call it. */
-    public Task<Model> fit(Dataset data) {
+    /** Returns the training task of this candidate. */
+    @WorkerCallable
+    Task<Model> fit(Dataset data) {
         return learner.fit(data);
     }
 
-    /**
-     * Returns a task that fits and evaluates this candidate on one fold. This method is public only so that workers can
-     * call it.
-     */
-    public Task<Evaluation> evaluate(Dataset training, Dataset test) {
+    /** Returns a task that fits and evaluates this candidate on one fold. */
+    @WorkerCallable
+    Task<Evaluation> evaluate(Dataset training, Dataset test) {
         return Evaluation.of(fit(training), test);
     }
 }

@@ -1,17 +1,17 @@
 package io.akkord.learn.search;
 
-import io.akkord.api.Internal;
 import io.akkord.api.Parts;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.Added;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.evaluate.Metric;
 import io.akkord.learn.evaluate.Scorer;
-import io.akkord.learn.evaluate.Scoring;
+import io.akkord.learn.evaluate.internal.EvaluateAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  *
  * @param number from 1 to {@code last}
  */
-@Internal
-public record Round(
+@WorkerCallable
+record Round(
         int number,
         int last,
         Metric metric,
@@ -58,7 +58,8 @@ public record Round(
         List<Double> scores = List.of();
         Optional<String> failure = Optional.empty();
         try {
-            scores = Scoring.defined(scorer.orElse(metric), Session.current().compute(scores(candidate, data)));
+            scores = EvaluateAccess.INSTANCE.defined(
+                    scorer.orElse(metric), Session.current().compute(scores(candidate, data)));
             if (!scores.stream().allMatch(Double::isFinite)) {
                 failure = Optional.of("its " + scorer.orElse(metric) + " in the folds is " + scores);
             }

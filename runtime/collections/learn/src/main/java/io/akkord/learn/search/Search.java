@@ -2,8 +2,10 @@ package io.akkord.learn.search;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.evaluate.Metric;
 import io.akkord.learn.evaluate.Scorer;
 import io.akkord.learn.model.Learner;
@@ -216,8 +218,9 @@ public record Search(
                 SearchState::next, Task.combine(Search::begin, self, rows, Task.literal(isShown)), self, rows);
     }
 
-    /** Creates the initial state of the search. This method is public only so that workers can call it. */
-    public SearchState begin(Dataset data, boolean isShown) {
+    /** Creates the initial state of the search. */
+    @WorkerCallable
+    SearchState begin(Dataset data, boolean isShown) {
         Round first = new Round(1, entrants(data).size(), metricFor(data), folds, factor, seed, scorer);
         return new SearchState(
                 first, IntStream.range(0, candidates.size()).boxed().toList(), List.of(), isShown);
@@ -231,7 +234,7 @@ public record Search(
     public List<Integer> entrants(Dataset data) {
         long least = Math.max(
                 LEAST_ROWS, LEAST_ROWS_A_CLASS * data.target().classes().size());
-        long rows = data.splitKey().isEmpty()
+        long rows = DataAccess.INSTANCE.splitKey(data).isEmpty()
                 ? data.count() - data.count() / folds
                 : data.folds(folds, seed).stream()
                         .mapToLong(fold -> fold.training().count())

@@ -1,8 +1,8 @@
 package io.akkord.learn.search;
 
-import io.akkord.api.Internal;
 import io.akkord.api.Standing;
 import io.akkord.api.Task;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.model.Model;
@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  * @param waiting the candidates that have yet to be tried in this round
  * @param isShown whether trials have keys and standings
  */
-@Internal
-public record SearchState(Round round, List<Integer> waiting, List<Trial> trials, boolean isShown) {
+@WorkerCallable
+record SearchState(Round round, List<Integer> waiting, List<Trial> trials, boolean isShown) {
     private static final int WAVE = 100;
 
     public SearchState {

@@ -2,6 +2,7 @@ package io.akkord.learn.search;
 
 import io.akkord.api.Standing;
 import io.akkord.api.internal.Added;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.evaluate.Metric;
 import io.akkord.learn.evaluate.Scorer;
 import java.util.List;
@@ -58,8 +59,9 @@ public record Trial(
         return failure.isPresent() ? 0 : used().merit(score());
     }
 
-    /** Converts this trial to a leaderboard entry. This method is public only so that workers can call it. */
-    public Standing standing() {
+    /** Converts this trial to a leaderboard entry. */
+    @WorkerCallable
+    Standing standing() {
         return new Standing(reached(), merit(), toString());
     }
 

@@ -3,6 +3,7 @@ package io.akkord.learn.svm;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
 import io.akkord.api.internal.GraphFeature;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.internal.fitting.DatasetShards;
 import io.akkord.learn.internal.fitting.FormerLearners;
@@ -111,8 +112,9 @@ public record LinearSvm(
                 .toList();
     }
 
-    /** Builds the model from the solver's result. This method is public only so that workers can call it. */
-    public static Model modelOf(Dataset data, LinearFit fit) {
+    /** Builds the model from the solver's result. */
+    @WorkerCallable
+    static Model modelOf(Dataset data, LinearFit fit) {
         return new LinearModel(data.layout(), data.target(), fit.coefficients(), fit.intercepts(), false);
     }
 

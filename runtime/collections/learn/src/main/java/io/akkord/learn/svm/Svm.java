@@ -3,6 +3,7 @@ package io.akkord.learn.svm;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
 import io.akkord.api.internal.GraphFeature;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Needs;
@@ -156,8 +157,9 @@ public record Svm(
         return new Svm(solver, hasProbabilities, pileRows, value, explicitShardRows);
     }
 
-    /** Returns a copy with other solver settings. This method is public only so that workers can call it. */
-    public Svm with(Solver other) {
+    /** Returns a copy with other solver settings. */
+    @WorkerCallable
+    Svm with(Solver other) {
         return new Svm(other, hasProbabilities, pileRows, seed, explicitShardRows);
     }
 
@@ -229,16 +231,15 @@ public record Svm(
                 .toList();
     }
 
-    /** Returns one calibration fold. This method is public only so that workers can call it. */
-    public Split fold(Dataset data, int index) {
+    /** Returns one calibration fold. */
+    @WorkerCallable
+    Split fold(Dataset data, int index) {
         return folds(data).get(index);
     }
 
-    /**
-     * Returns a task that computes the margins of one calibration fold. This method is public only so that workers can
-     * call it.
-     */
-    public Task<Examples> marginsOfFold(Dataset training, Dataset test) {
+    /** Returns a task that computes the margins of one calibration fold. */
+    @WorkerCallable
+    Task<Examples> marginsOfFold(Dataset training, Dataset test) {
         return Task.combine(
                 Calibration::margins,
                 cascade(Task.literal(solver), training),

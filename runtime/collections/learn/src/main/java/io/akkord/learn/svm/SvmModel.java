@@ -1,5 +1,6 @@
 package io.akkord.learn.svm;
 
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Target;
@@ -24,8 +25,9 @@ public record SvmModel(Layout layout, Target target, String text) implements Mod
 
     private static final String FILE = "libsvm.txt";
 
-    /** Builds a model from libsvm's text format. This method is public only so that workers can call it. */
-    public static Model of(Dataset data, String text) {
+    /** Builds a model from libsvm's text format. */
+    @WorkerCallable
+    static Model of(Dataset data, String text) {
         return new SvmModel(data.layout(), data.target(), text);
     }
 

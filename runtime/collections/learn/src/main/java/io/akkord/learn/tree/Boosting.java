@@ -3,6 +3,7 @@ package io.akkord.learn.tree;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
 import io.akkord.api.internal.GraphFeature;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Needs;
 import io.akkord.learn.data.Split;
@@ -371,8 +372,9 @@ public record Boosting(
                 : FormerLearners.superseded("boosting", model, () -> FormerLearners.fit(this, data));
     }
 
-    /** Builds the model from the completed rounds. This method is public only so that workers can call it. */
-    public static Model model(Dataset data, BoostingPlan plan, int shards, List<BoostedRounds> stretches) {
+    /** Builds the model from the completed rounds. */
+    @WorkerCallable
+    static Model model(Dataset data, BoostingPlan plan, int shards, List<BoostedRounds> stretches) {
         BoostedRounds all = plan.join(stretches);
         if (all.curve().kept() == 0) {
             LOG.log(

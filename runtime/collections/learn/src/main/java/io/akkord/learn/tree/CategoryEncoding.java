@@ -1,9 +1,10 @@
 package io.akkord.learn.tree;
 
 import io.akkord.api.Task;
-import io.akkord.learn.data.Cut;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.data.internal.Cut;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.prepare.Preparation;
 import io.akkord.learn.prepare.internal.fitted.Categories;
 import io.akkord.learn.prepare.internal.fitted.CategoryCodes;
@@ -20,7 +21,7 @@ record CategoryEncoding(List<String> columns) implements Preparation {
      * before any split, which a split by time or by group does not record.
      */
     static int mostCategories(Dataset data) {
-        if (data.splitKey().isPresent()) {
+        if (DataAccess.INSTANCE.splitKey(data).isPresent()) {
             return MOST_CATEGORIES;
         }
         List<Cut> cuts = data.partitions().get(0).cuts();

@@ -3,6 +3,7 @@ package io.akkord.learn.tree;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
 import io.akkord.api.internal.GraphFeature;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.internal.fitting.DatasetShards;
 import io.akkord.learn.internal.fitting.FormerLearners;
@@ -180,8 +181,9 @@ public record Forest(
         return FormerLearners.superseded("a forest", model, () -> FormerLearners.fit(this, data));
     }
 
-    /** Builds the model from the completed trees. This method is public only so that workers can call it. */
-    public static Model model(Dataset data, int shards, List<List<Tree>> groups) {
+    /** Builds the model from the completed trees. */
+    @WorkerCallable
+    static Model model(Dataset data, int shards, List<List<Tree>> groups) {
         TreeDetails details = new TreeDetails(Objective.usualFor(data.target(), true), shards, Optional.empty());
         return new TreeModel(
                 data.layout(),

@@ -15,6 +15,7 @@ import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
 import io.akkord.learn.model.Predictor;
+import io.akkord.learn.tree.internal.LightGbmFile;
 import io.akkord.learn.tree.internal.lightgbm.ModelText;
 import io.akkord.learn.tree.internal.lightgbm.Objective;
 import io.akkord.learn.tree.internal.lightgbm.StepFolding;
@@ -74,7 +75,7 @@ public record TreeModel(
      *
      * @throws LearnException if the model uses pandas categories, which require {@code Models.load}
      */
-    public static TreeModel ofText(String text) {
+    static TreeModel ofText(String text) {
         if (LightGbmFile.read(text) instanceof TreeModel model) {
             return model;
         }

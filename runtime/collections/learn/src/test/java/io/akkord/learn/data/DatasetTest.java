@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.execution.inline.InlineSession;
+import io.akkord.learn.data.internal.Intake;
+import io.akkord.learn.data.internal.Shuffle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.DoubleStream;

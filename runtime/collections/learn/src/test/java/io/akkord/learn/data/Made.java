@@ -1,6 +1,7 @@
 package io.akkord.learn.data;
 
 import io.akkord.api.Session;
+import io.akkord.learn.data.internal.Intake;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;

@@ -9,12 +9,13 @@ import io.akkord.execution.inline.InlineSession;
 import io.akkord.learn.Python;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
-import io.akkord.learn.data.Intake;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.data.internal.DataAccess;
+import io.akkord.learn.data.internal.Intake;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.tree.Boosting;
 import io.akkord.storage.internal.testkit.Warnings;
@@ -105,7 +106,10 @@ class PrepareTest {
         List<String> expected = Python.run(
                 "prepare.py", written(folder.resolve("training"), training), written(folder.resolve("fresh"), fresh));
 
-        assertThat(data.transformed(Examples.unlabelled(fresh)).rows().numbers())
+        assertThat(DataAccess.INSTANCE
+                        .transformed(data, Examples.unlabelled(fresh))
+                        .rows()
+                        .numbers())
                 .containsExactly(
                         expected.stream().mapToDouble(Double::parseDouble).toArray(), within(1e-5));
     }
@@ -123,7 +127,10 @@ class PrepareTest {
         assertThat(data.layout())
                 .isEqualTo(Layout.of(List.of("note:and", "note:tea", "floor=", "floor=0.5", "floor=2"), List.of()));
         Rows fresh = new Rows(2, 1, new double[] {7, 2}, List.of(List.of("TEA for two, tea", "jam")));
-        assertThat(data.transformed(Examples.unlabelled(fresh)).rows().numbers())
+        assertThat(DataAccess.INSTANCE
+                        .transformed(data, Examples.unlabelled(fresh))
+                        .rows()
+                        .numbers())
                 .containsExactly(0, 2, 0, 0, 0, 0, 0, 0, 0, 1);
     }
 

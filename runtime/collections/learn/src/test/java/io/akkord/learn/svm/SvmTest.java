@@ -14,6 +14,7 @@ import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.internal.compat.Planes;
 import io.akkord.learn.internal.fitting.Trials;
 import io.akkord.learn.linear.LinearModel;
@@ -290,7 +291,7 @@ class SvmTest {
         Examples all = session.compute(mixed.whole());
         int[] order = IntStream.range(0, all.count())
                 .boxed()
-                .sorted(Comparator.comparingInt(all::stratum))
+                .sorted(Comparator.<Integer>comparingInt(row -> DataAccess.INSTANCE.stratum(all, row)))
                 .mapToInt(row -> row)
                 .toArray();
         Dataset sorted = Made.of(session, mixed.target(), all.pick(order), 16);

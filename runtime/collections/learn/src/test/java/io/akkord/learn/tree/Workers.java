@@ -2,7 +2,7 @@ package io.akkord.learn.tree;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.learn.model.Model;
 import java.util.List;
@@ -14,8 +14,8 @@ final class Workers {
 
     static Model fit(Session inline, Task<Model> training, long memory, int slots) {
         Provisions.Limits limits = new Provisions.Limits(memory, slots, List.of("*"));
-        try (Provisions worker = new Provisions(TaskEnvironment.current().scratch(), limits, bytes -> {});
-                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+        try (Provisions worker = new Provisions(WorkerEnvironment.current().scratch(), limits, bytes -> {});
+                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
             return inline.compute(training);
         }
     }

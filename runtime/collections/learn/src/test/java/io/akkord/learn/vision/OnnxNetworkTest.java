@@ -3,7 +3,7 @@ package io.akkord.learn.vision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.learn.data.Tensor;
 import io.akkord.learn.onnx.OnnxNetwork;
@@ -68,7 +68,7 @@ class OnnxNetworkTest {
 
         assertThat(network.bytes()).isEmpty();
         try (worker;
-                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
             assertThatThrownBy(() -> network.apply(INPUTS))
                     .hasMessageContaining("net.onnx has changed")
                     .hasCauseInstanceOf(NetworkUnavailable.class);

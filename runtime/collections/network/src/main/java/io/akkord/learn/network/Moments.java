@@ -1,15 +1,12 @@
 package io.akkord.learn.network;
 
-import io.akkord.api.Internal;
-
 /**
  * What an {@link Optimiser} remembers. For workers.
  *
  * @param first for each weight the running mean of its gradient, or its velocity
  * @param second that of the square; none for SGD
  */
-@Internal
-public record Moments(long steps, float[] first, float[] second) {
+record Moments(long steps, float[] first, float[] second) {
     Moments copy() {
         return new Moments(steps, first.clone(), second.clone());
     }

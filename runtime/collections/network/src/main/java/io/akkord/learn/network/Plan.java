@@ -1,6 +1,5 @@
 package io.akkord.learn.network;
 
-import io.akkord.api.Internal;
 import io.akkord.api.TaskOptions;
 import io.akkord.learn.data.Target;
 import java.time.Duration;
@@ -12,8 +11,7 @@ import java.util.List;
  * @param shape of one row
  * @param outputs one for each class, or one for a number. That is learnt with a mean of 0 and a deviation of 1, whatever its unit
  */
-@Internal
-public record Plan(Network network, List<Integer> shape, int outputs, Totals totals) {
+record Plan(Network network, List<Integer> shape, int outputs, Totals totals) {
 
     // Of a slow processor. They only say how steps are grouped into tasks, which changes no weight.
     private static final double SECONDS_A_CALL = 300e-6;

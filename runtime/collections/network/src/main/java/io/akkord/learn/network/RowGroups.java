@@ -1,10 +1,11 @@
 package io.akkord.learn.network;
 
-import io.akkord.api.Internal;
 import io.akkord.api.Task;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
-import io.akkord.learn.data.Partition;
+import io.akkord.learn.data.internal.DataAccess;
+import io.akkord.learn.data.internal.Partition;
 import io.akkord.learn.internal.fitting.DatasetShards;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,8 +14,8 @@ import java.util.stream.IntStream;
  * Deals rows into groups that fit into a task. Data of many partitions is dealt window by window, each of which has partitions from
  * all over it. Windows lack the transforms, which may be too large to be returned by a task.
  */
-@Internal
-public final class RowGroups {
+@WorkerCallable
+final class RowGroups {
     private static final long GROUP_BYTES = 32L << 20;
 
     // These keep a round within what one task may return.
@@ -77,9 +78,8 @@ public final class RowGroups {
     }
 
     private Task<Examples> transformed(Task<Examples> group) {
-        if (isSparse) {
-            return Task.combine(Dataset::transformedSparsely, given, group);
-        }
-        return data.transforms().isEmpty() ? group : Task.combine(Dataset::transformed, given, group);
+        return isSparse || !data.transforms().isEmpty()
+                ? Task.combine(DataAccess.INSTANCE.transformation(isSparse), given, group)
+                : group;
     }
 }

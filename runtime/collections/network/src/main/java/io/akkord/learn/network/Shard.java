@@ -1,10 +1,10 @@
 package io.akkord.learn.network;
 
-import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
-import io.akkord.learn.data.Shuffle;
+import io.akkord.learn.data.internal.Shuffle;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
  * @param seed of the order, and of what is drawn for each row
  * @param batch how many rows the whole batch has
  */
-@Internal
-public record Shard(long seed, int from, int to, int batch) {
+@WorkerCallable
+record Shard(long seed, int from, int to, int batch) {
 
     public Gradient gradient(Examples pile, Weights weights) {
         try (Backpropagation backwards = new Backpropagation(weights.plan())) {

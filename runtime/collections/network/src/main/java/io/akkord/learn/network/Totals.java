@@ -1,7 +1,7 @@
 package io.akkord.learn.network;
 
-import io.akkord.api.Internal;
 import io.akkord.api.Task;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import java.util.stream.DoubleStream;
@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
  * @param mean of the labels, if they are numbers
  * @param squares the sum of their squared distances from it
  */
-@Internal
-public record Totals(long rows, double weight, double mean, double squares) {
+@WorkerCallable
+record Totals(long rows, double weight, double mean, double squares) {
     private static final int FAN_IN = 16;
 
     static Task<Totals> task(Dataset data) {

@@ -1,12 +1,12 @@
 package io.akkord.learn.network;
 
-import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.api.internal.GraphFeature;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
-import io.akkord.learn.data.Shuffle;
+import io.akkord.learn.data.internal.Shuffle;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;
 import java.util.List;
@@ -15,8 +15,8 @@ import java.util.List;
  * The graph of a training. An epoch is a {@link Visit} to each of the {@link RowGroups}. The graph grows by rounds: some epochs over
  * all data, or one window's part of an epoch. For workers.
  */
-@Internal
-public final class Training {
+@WorkerCallable
+final class Training {
     /** Keeps a round within what one task may return. */
     private static final int VISITS_A_ROUND = 128;
 

@@ -1,7 +1,7 @@
 package io.akkord.learn.network;
 
-import io.akkord.api.Internal;
 import io.akkord.api.internal.Added;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import java.util.List;
@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
  * @param rows that the steps so far have taken
  * @param lossSum of the rows of this epoch so far, if the training records it
  */
-@Internal
-public record TrainingState(
+@WorkerCallable
+record TrainingState(
         Weights weights, Moments moments, long rows, @Added Optional<Double> lossSum) {
 
     public TrainingState(Weights weights, Moments moments, long rows) {

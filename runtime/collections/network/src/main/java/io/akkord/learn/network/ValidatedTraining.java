@@ -1,8 +1,8 @@
 package io.akkord.learn.network;
 
-import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Split;
@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  *
  * @param kept the weights that the model gets if the training ends now
  */
-@Internal
-public record ValidatedTraining(TrainingState state, Weights kept, LearningCurve curve) {
+@WorkerCallable
+record ValidatedTraining(TrainingState state, Weights kept, LearningCurve curve) {
 
     static Task<Model> of(Network network, Dataset data) {
         Task<Dataset> given = Task.literal(data);

@@ -1,15 +1,15 @@
 package io.akkord.learn.network;
 
-import io.akkord.api.Internal;
 import io.akkord.api.Task;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /** The sum of the weighted losses of some validation rows, and the sum of their weights. */
-@Internal
-public record ValidationLoss(double sum, double weight) {
+@WorkerCallable
+record ValidationLoss(double sum, double weight) {
     private static final int FAN_IN = 16;
 
     /** Each window grows its own tasks, so that any number of partitions stays within what one task may return. */

@@ -1,9 +1,9 @@
 package io.akkord.learn.network;
 
-import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Examples;
 import java.util.List;
 
@@ -13,8 +13,8 @@ import java.util.List;
  *
  * @param done how many steps of all passes are
  */
-@Internal
-public record Visit(long seed, int passes, long done) {
+@WorkerCallable
+record Visit(long seed, int passes, long done) {
     private static final int FAN_IN = 4;
     private static final int CHECKPOINTS_A_GROWTH = 16;
     private static final int SHARDS_A_GROWTH = 256;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.model.Predictions;
 import io.akkord.learn.onnx.OnnxModel;
 import java.nio.file.Path;
@@ -55,7 +56,8 @@ class BackpropagationTest {
         Predictions predicted = new OnnxModel(Layout.ofShape(144), target, Export.of(new Weights(PLAN, values)), false)
                 .predict(ROWS.rows());
         return IntStream.range(0, 12)
-                .mapToDouble(row -> -Math.log(predicted.probabilities()[row * 3 + ROWS.stratum(row)]))
+                .mapToDouble(
+                        row -> -Math.log(predicted.probabilities()[row * 3 + DataAccess.INSTANCE.stratum(ROWS, row)]))
                 .average()
                 .orElseThrow();
     }

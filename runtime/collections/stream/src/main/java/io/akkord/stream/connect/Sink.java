@@ -2,7 +2,7 @@ package io.akkord.stream.connect;
 
 import io.akkord.api.Operation2;
 import io.akkord.api.Portable;
-import io.akkord.api.TaskCodec;
+import io.akkord.api.internal.TaskCodec;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package io.akkord.stream.file;
 
-import io.akkord.storage.Compression;
+import io.akkord.storage.internal.StorageAccess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,10 +36,10 @@ final class FileNames {
     /** @param family is equal for names that differ only in their numbers */
     private record Key(LogFile file, String family, String date, String padded, int generation) {
         static Key of(LogFile file) {
-            Matcher suffix = GENERATION.matcher(Compression.withoutEnding(file.name()));
+            Matcher suffix = GENERATION.matcher(StorageAccess.INSTANCE.withoutEnding(file.name()));
             int generation =
                     suffix.find() && !DATE.matcher(file.name()).find() ? Integer.parseInt(suffix.group(1)) : -1;
-            String name = generation < 0 ? Compression.withoutEnding(file.name()) : suffix.replaceFirst("");
+            String name = generation < 0 ? StorageAccess.INSTANCE.withoutEnding(file.name()) : suffix.replaceFirst("");
             Matcher date = DATE.matcher(name);
             return new Key(
                     file,
@@ -89,7 +89,7 @@ final class FileNames {
 
     /** Also covers a rotation that keeps the ending, as from {@code a.log} to {@code a.1.log}. */
     static List<String> beforeRotation(String name) {
-        String plain = Compression.withoutEnding(name);
+        String plain = StorageAccess.INSTANCE.withoutEnding(name);
         String ending = plain.substring(Math.max(0, plain.lastIndexOf('.')));
         List<String> names = beforeSuffix(name);
         beforeSuffix(name).forEach(stem -> names.add(stem + ending));

@@ -1,10 +1,10 @@
 package io.akkord.stream.file;
 
 import io.akkord.api.internal.os.LocalPath;
-import io.akkord.storage.Listing;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.TableFormats;
+import io.akkord.storage.internal.Listing;
+import io.akkord.storage.internal.TableFormats;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;

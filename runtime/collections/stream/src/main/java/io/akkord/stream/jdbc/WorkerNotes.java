@@ -1,6 +1,6 @@
 package io.akkord.stream.jdbc;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ final class WorkerNotes implements AutoCloseable {
     private final Map<List<Object>, Long> times = new LinkedHashMap<>(16, 0.75f, true);
 
     static WorkerNotes current() {
-        return TaskEnvironment.current().shared(WorkerNotes.class, WorkerNotes::new);
+        return WorkerEnvironment.current().shared(WorkerNotes.class, WorkerNotes::new);
     }
 
     /** When the table was last found to agree with this memo. */

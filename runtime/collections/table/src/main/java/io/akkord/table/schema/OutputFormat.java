@@ -1,6 +1,7 @@
 package io.akkord.table.schema;
 
 import io.akkord.storage.Compression;
+import io.akkord.storage.internal.StorageAccess;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -38,7 +39,7 @@ public enum OutputFormat {
      */
     public static OutputFormat ofName(String file) {
         String name = file.toLowerCase(Locale.ROOT);
-        String plain = Compression.ofName(name) == Compression.ZIP ? name : Compression.withoutEnding(name);
+        String plain = Compression.ofName(name) == Compression.ZIP ? name : StorageAccess.INSTANCE.withoutEnding(name);
         return Stream.of(values())
                 .filter(format -> format.endings.stream().anyMatch((format == PARQUET ? name : plain)::endsWith))
                 .findFirst()

@@ -1,7 +1,7 @@
 package io.akkord.stream.kafka;
 
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.stream.internal.client.SettingsFile;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
@@ -48,7 +48,7 @@ public record Brokers(String servers, Optional<String> settingsFile) {
     /** Creates a client. The user's settings override the defaults, but not the fixed ones, on which exactly-once rests. */
     <C> C client(Map<String, String> defaults, Map<String, String> fixed, Function<Properties, C> constructor)
             throws IOException {
-        List<String> allowed = TaskEnvironment.current().allowedFiles();
+        List<String> allowed = WorkerEnvironment.current().allowedFiles();
         if (!allowed.contains("*") && !allowed.contains("kafka:" + servers)) {
             throw new StreamException("kafka:" + Redaction.value(servers)
                     + " is not allowed; add that to akkord.files.allow on the workers");

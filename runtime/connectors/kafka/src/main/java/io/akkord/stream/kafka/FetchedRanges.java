@@ -1,6 +1,6 @@
 package io.akkord.stream.kafka;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.SourceRecord;
 import java.time.Duration;
@@ -28,7 +28,7 @@ final class FetchedRanges implements AutoCloseable {
     private long bytes;
 
     static FetchedRanges ofWorker() {
-        return TaskEnvironment.current().shared(FetchedRanges.class, FetchedRanges::new);
+        return WorkerEnvironment.current().shared(FetchedRanges.class, FetchedRanges::new);
     }
 
     synchronized void put(Topic topic, Range range, Fetcher.Cursor fetched) {

@@ -9,7 +9,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.StringValue;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
@@ -267,7 +267,7 @@ public class SchemaRegistryTest {
     void workersOnlyReachARegistryThatTheyAllow() throws IOException {
         Provisions.Limits limits = new Provisions.Limits(1 << 20, 1, List.of("kafka:broker:9092", mock.url()));
         try (Provisions worker = new Provisions(directory, limits, bytes -> {});
-                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
             assertThat(registry.writeAvro("users", USER, new User("ada"))).isEqualTo(ADA);
             assertThatThrownBy(() -> SchemaRegistry.at(mock.url() + "2").readAvro(ADA, User.class))
                     .isInstanceOf(StreamException.class)

@@ -1,6 +1,6 @@
 package io.akkord.stream.mqtt;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.stream.internal.client.Clients;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
@@ -33,7 +33,7 @@ final class Reception implements AutoCloseable {
 
     /** Makes sure that some worker receives the messages, and returns how far it has come. */
     static LogSurvey.Tail poll(MqttTopics source, LogSurvey stored) throws IOException {
-        List<String> allowed = TaskEnvironment.current().allowedFiles();
+        List<String> allowed = WorkerEnvironment.current().allowedFiles();
         if (!allowed.contains("*") && !allowed.contains("mqtt:" + source.broker())) {
             throw new StreamException(
                     "mqtt:" + source.broker() + " is not allowed; add that to akkord.files.allow on the workers");

@@ -1,9 +1,10 @@
 package io.akkord.core.graph.compiler;
 
-import io.akkord.api.Awaited;
 import io.akkord.api.GraphRejectedException;
-import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ApiAccess;
+import io.akkord.api.internal.Awaited;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.graph.PartColumn;
 
@@ -82,7 +83,7 @@ final class DraftInterner {
     /** What another graph gives under a name is read anew in each submission. */
     private static boolean mayHaveChanged(Task<?> task) {
         return task.key().isEmpty()
-                && task.awaited().orElseThrow() instanceof Awaited.Result result
+                && ApiAccess.INSTANCE.awaited(task).orElseThrow() instanceof Awaited.Result result
                 && !StandingGraphs.isScattered(result.graph().value());
     }
 

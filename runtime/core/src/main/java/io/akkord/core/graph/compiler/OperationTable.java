@@ -2,6 +2,7 @@ package io.akkord.core.graph.compiler;
 
 import io.akkord.api.Operation;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.Choice;
 import io.akkord.api.internal.ExchangeProducers;
 import io.akkord.api.internal.FirstParts;
@@ -55,8 +56,8 @@ final class OperationTable {
     }
 
     private int uncheckedRowOf(Task<?> task) {
-        if (task.choice().isPresent()) {
-            return rowOf(task, task.choice().get());
+        if (ApiAccess.INSTANCE.choice(task).isPresent()) {
+            return rowOf(task, ApiAccess.INSTANCE.choice(task).get());
         }
         return switch (task.kind()) {
             case CALL -> rowOf(task, called);
@@ -66,7 +67,8 @@ final class OperationTable {
             case GATHER ->
                 task.inputs() instanceof ExchangeProducers ? intern(OperationSpec.EXCHANGING) : rowOfGathering();
             case PART -> intern(OperationSpec.TAKING_PART);
-            case AWAIT -> intern(OperationSpec.awaiting(task.awaited().orElseThrow()));
+            case AWAIT ->
+                intern(OperationSpec.awaiting(ApiAccess.INSTANCE.awaited(task).orElseThrow()));
             case LITERAL -> intern(OperationSpec.GIVEN);
         };
     }

@@ -3,6 +3,7 @@ package io.akkord.core.graph.compiler;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.Choice;
 import io.akkord.api.internal.ExchangeProducers;
 import io.akkord.core.graph.AwaitedCodec;
@@ -86,13 +87,14 @@ final class TaskDrafter implements TaskWalk.Visitor {
             arguments.markAsOfExchange();
         }
         if (task.kind() == Task.Kind.AWAIT) {
-            arguments.addLiteral(AwaitedCodec.encode(task.awaited().orElseThrow()));
+            arguments.addLiteral(
+                    AwaitedCodec.encode(ApiAccess.INSTANCE.awaited(task).orElseThrow()));
         }
         for (int position = 0; position < inputs.size(); position++) {
             if (isExchange
                     || (readsExchange && isAnonymousLiteral(inputs.get(position)))
-                    || (task.choice().isPresent()
-                            && (position == 0 || task.choice().get() != Choice.RECOVER))) {
+                    || (ApiAccess.INSTANCE.choice(task).isPresent()
+                            && (position == 0 || ApiAccess.INSTANCE.choice(task).get() != Choice.RECOVER))) {
                 arguments.addTask(asTask(inputs.get(position)));
             } else {
                 addArgument(inputs.get(position), operation, position);

@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor.host;
 
 import io.akkord.api.Attributes;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.core.access.AdmissionPolicy;
 import io.akkord.core.access.Users;
 import io.akkord.core.attribute.AttributeKeys;

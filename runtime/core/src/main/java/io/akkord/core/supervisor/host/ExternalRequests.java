@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor.host;
 
-import io.akkord.api.Awaited;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.api.internal.Awaited;
 import io.akkord.core.await.RunIds;
 import io.akkord.core.await.WaitRules;
 import io.akkord.core.message.Failure;

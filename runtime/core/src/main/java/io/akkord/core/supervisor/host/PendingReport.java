@@ -1,6 +1,6 @@
 package io.akkord.core.supervisor.host;
 
-import io.akkord.api.Awaited;
+import io.akkord.api.internal.Awaited;
 import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.RetryReport;

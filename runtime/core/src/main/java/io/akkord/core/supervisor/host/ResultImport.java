@@ -1,11 +1,11 @@
 package io.akkord.core.supervisor.host;
 
 import io.akkord.api.AkkordException;
-import io.akkord.api.Awaited;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskCancelledException;
+import io.akkord.api.internal.Awaited;
 import io.akkord.core.await.Given;
 import io.akkord.core.await.WaitRules;
 import io.akkord.core.message.Failure;

@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor.host;
 
-import io.akkord.api.EntityGraph;
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.EntityGraph;
 import io.akkord.api.internal.Updates;
 import io.akkord.core.await.KeptAnswer;
 import io.akkord.core.await.OutsideValues;

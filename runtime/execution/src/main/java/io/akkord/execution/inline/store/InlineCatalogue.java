@@ -1,7 +1,7 @@
 package io.akkord.execution.inline.store;
 
 import io.akkord.api.GraphId;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.core.catalogue.Catalogue;
 import io.akkord.core.catalogue.CatalogueEvent;
 import io.akkord.core.catalogue.CatalogueHost;

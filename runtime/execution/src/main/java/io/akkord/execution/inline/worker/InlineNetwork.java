@@ -1,8 +1,8 @@
 package io.akkord.execution.inline.worker;
 
 import io.akkord.api.GraphId;
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.EngineOwner;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.core.link.LinkCodecs;
 import io.akkord.core.liveness.WorkerInfo;
@@ -51,11 +51,11 @@ public final class InlineNetwork implements AutoCloseable {
      * Creates an empty network.
      *
      * @param isolatesWorkers whether each worker has its own scratch folder and shared objects, and the cluster its own state folder.
-     *     Otherwise tasks use the {@link TaskEnvironment} of the calling thread, and the network need not be closed.
+     *     Otherwise tasks use the {@link WorkerEnvironment} of the calling thread, and the network need not be closed.
      */
     public InlineNetwork(LinkCodecs codecs, boolean isolatesWorkers) {
         this.codecs = codecs;
-        this.engineOwner = isolatesWorkers ? new EngineOwner(TaskEnvironment.current()) : null;
+        this.engineOwner = isolatesWorkers ? new EngineOwner(WorkerEnvironment.current()) : null;
     }
 
     public LinkCodecs codecs() {
@@ -132,12 +132,12 @@ public final class InlineNetwork implements AutoCloseable {
         workers.values().forEach(worker -> worker.join(next));
     }
 
-    Supplier<TaskEnvironment> newEnvironment() {
+    Supplier<WorkerEnvironment> newEnvironment() {
         EngineOwner owner = engineOwner;
         if (owner == null) {
-            return TaskEnvironment::current;
+            return WorkerEnvironment::current;
         }
-        TaskEnvironment own = new TaskEnvironment(newProvisions(this::stateFolder));
+        WorkerEnvironment own = new WorkerEnvironment(newProvisions(this::stateFolder));
         own.shared(EngineOwner.class, () -> owner);
         return () -> own;
     }

@@ -2,8 +2,8 @@ package io.akkord.execution.inline.worker;
 
 import io.akkord.api.Limit;
 import io.akkord.api.Session;
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.RescheduleException;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.coordination.Precedence;
 import io.akkord.core.graph.OperationSpec;
@@ -87,7 +87,7 @@ public final class InlineWorker extends Worker implements AutoCloseable {
     private final InlineNetwork network;
     private final String workerId;
     private final ResultStore results = new ResultStore(this::codec);
-    private final Supplier<TaskEnvironment> environment;
+    private final Supplier<WorkerEnvironment> environment;
     private final WorkerCore core;
     private final GatedTasks gated;
     private final InlineLinks links;
@@ -208,7 +208,7 @@ public final class InlineWorker extends Worker implements AutoCloseable {
     }
 
     @Override
-    protected TaskEnvironment environment() {
+    protected WorkerEnvironment environment() {
         return environment.get();
     }
 

@@ -1,7 +1,7 @@
 package io.akkord.execution.inline.worker;
 
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.RescheduleException;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.core.time.Timers;
 import io.akkord.core.worker.slots.TaskWatch;
 import io.akkord.core.worker.state.TaskRow;
@@ -51,14 +51,14 @@ final class TaskFiber implements TaskCarrier, Suspension, TaskWatch.Body {
         this.startMillis = clock.wallMillis();
         this.beganNanos = clock.nanos();
         this.watch = new TaskWatch(clock, worker.interruptGrace(), this);
-        TaskEnvironment environment = worker.environment();
+        WorkerEnvironment environment = worker.environment();
         Runnable body = () -> run(environment);
         this.fiber = hasThread
                 ? worker.process.startOnThread(body)
                 : worker.process.startOnCaller(worker.host.preferredThread(row.graphId()), body);
     }
 
-    private void run(TaskEnvironment environment) {
+    private void run(WorkerEnvironment environment) {
         Runnable report = compute(environment);
         worker.locked(() -> {
             worker.slots.forget(this);
@@ -67,8 +67,8 @@ final class TaskFiber implements TaskCarrier, Suspension, TaskWatch.Body {
     }
 
     /** Returns the action that tells the core how the task has ended. */
-    private Runnable compute(TaskEnvironment environment) {
-        try (TaskEnvironment.Binding bound = execution.bind(environment)) {
+    private Runnable compute(WorkerEnvironment environment) {
+        try (WorkerEnvironment.Binding bound = execution.bind(environment)) {
             worker.locked(this::begin);
             ResultEncoder.Encoded result = execution.compute(row);
             execution.results().put(row.graphId(), row.task(), result.value(), result.size(), result.files());

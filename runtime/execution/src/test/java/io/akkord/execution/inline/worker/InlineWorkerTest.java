@@ -10,9 +10,9 @@ import io.akkord.api.Operation0;
 import io.akkord.api.Ordering;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.internal.Surroundings;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.coordination.Precedence;
 import io.akkord.core.graph.OperationSpec;
@@ -391,7 +391,7 @@ class InlineWorkerTest implements InlineWorker.Host {
     void theWorkersShareAStateFolderThatEndsWithTheNetwork() {
         Link second = new Link(1);
         List.of(first, second)
-                .forEach(link -> link.run(0, () -> TaskEnvironment.current().stateFolder(), TaskOptions.DEFAULT, 0));
+                .forEach(link -> link.run(0, () -> WorkerEnvironment.current().stateFolder(), TaskOptions.DEFAULT, 0));
         Path parent = Path.of((String) first.result(0)).getParent();
         assertThat(second.result(0)).isEqualTo(first.result(0));
         assertThat(parent).exists();

@@ -3,10 +3,10 @@ package io.akkord.storage.hadoop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.Storage.Content;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.internal.OutputFolder;
 import io.akkord.storage.internal.hdfs.HdfsClient;
 import io.akkord.storage.internal.hdfs.WebHdfs;
 import io.akkord.storage.internal.store.Location;

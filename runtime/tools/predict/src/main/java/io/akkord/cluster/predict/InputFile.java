@@ -4,8 +4,8 @@ import io.akkord.array.NumpyFiles;
 import io.akkord.image.Images;
 import io.akkord.learn.Inference;
 import io.akkord.learn.data.Layout;
-import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
+import io.akkord.storage.internal.StorageAccess;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
@@ -67,7 +67,7 @@ record InputFile(String text) {
      */
     private Table table(Tables tables, Layout wanted) {
         Table guessed = tables.sql("from " + Sql.text(text));
-        if (!Compression.withoutEnding(text).matches("(?is).*\\.(csv|tsv|tab)")) {
+        if (!StorageAccess.INSTANCE.withoutEnding(text).matches("(?is).*\\.(csv|tsv|tab)")) {
             return guessed;
         }
         List<String> numbers = wanted.numbers().stream()

@@ -11,6 +11,7 @@ import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.learn.internal.image.ImageTable;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
+import io.akkord.table.internal.TableAccess;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.engine.Rows;
 import io.akkord.table.internal.query.Query;
@@ -34,7 +35,7 @@ final class Progress implements AutoCloseable {
     }
 
     static Progress computing(Session session, Table table, Terminal terminal) {
-        Query query = table.tasks().query();
+        Query query = TableAccess.INSTANCE.query(table.tasks());
         List<Task<Partition>> partitions = query.partitions(new Rows.Keep());
         // The counts keep the graph's own result small.
         GraphHandle<List<Long>> graph = session.submit(Task.gather(IntStream.range(0, partitions.size())

@@ -2,8 +2,8 @@ package io.akkord.cluster.sql;
 
 import io.akkord.api.Session;
 import io.akkord.api.SettingsException;
-import io.akkord.table.SqlScript;
 import io.akkord.table.Tables;
+import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.internal.statement.SqlSession;
 import io.akkord.table.internal.statement.StatementResult;
 import io.akkord.table.schema.TableException;

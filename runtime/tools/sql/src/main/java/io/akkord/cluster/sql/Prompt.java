@@ -5,7 +5,7 @@ import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.api.internal.os.OwnerOnly;
 import io.akkord.cluster.cli.output.OutputLostException;
 import io.akkord.cluster.cli.output.Terminal;
-import io.akkord.table.SqlScript;
+import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.internal.statement.SqlSession;
 import java.io.IOError;
 import java.io.IOException;

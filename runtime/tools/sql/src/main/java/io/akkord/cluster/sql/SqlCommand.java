@@ -5,7 +5,7 @@ import io.akkord.api.internal.EncodedText;
 import io.akkord.api.internal.os.StandardDevices;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
-import io.akkord.table.SqlScript;
+import io.akkord.table.internal.source.sql.SqlScript;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.akkord.cluster.sql;
 import io.akkord.api.Session;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.temporary.TemporarySessions;
-import io.akkord.table.SqlScript;
+import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.schema.OutputFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

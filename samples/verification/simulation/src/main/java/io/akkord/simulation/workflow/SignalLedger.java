@@ -2,7 +2,7 @@ package io.akkord.simulation.workflow;
 
 import static io.akkord.simulation.check.Checks.require;
 
-import io.akkord.api.Awaited;
+import io.akkord.api.internal.Awaited;
 import io.akkord.core.await.Arrival;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;

@@ -1,8 +1,8 @@
 package io.akkord.simulation.workflow;
 
-import io.akkord.api.Awaited;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.WaitTimeoutException;
+import io.akkord.api.internal.Awaited;
 import io.akkord.core.graph.AwaitedCodec;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.FormatVersion;

@@ -2,9 +2,9 @@ package io.akkord.simulation.workflow;
 
 import static io.akkord.simulation.check.Checks.require;
 
-import io.akkord.api.Awaited;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.internal.Awaited;
 import io.akkord.core.await.Arrival;
 import io.akkord.core.await.Given;
 import io.akkord.core.graph.LiteralBlock;

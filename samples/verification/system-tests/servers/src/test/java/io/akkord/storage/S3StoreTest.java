@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.storage.Storage.Content;
+import io.akkord.storage.internal.OutputFolder;
 import io.akkord.storage.internal.testkit.S3Server;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -3,9 +3,9 @@ package io.akkord.array.internal.commit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.api.internal.Surroundings;
-import io.akkord.storage.FileVersions;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.internal.FileVersions;
 import io.akkord.storage.internal.store.Entry;
 import io.akkord.storage.internal.store.Retries;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.akkord.array.internal.store;
 
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.array.internal.commit.ArrayFolder;
-import io.akkord.storage.ReadAhead;
 import io.akkord.storage.Storage;
+import io.akkord.storage.internal.ReadAhead;
 import io.akkord.storage.internal.store.Guard;
 import io.akkord.storage.internal.store.Location;
 import java.io.IOException;

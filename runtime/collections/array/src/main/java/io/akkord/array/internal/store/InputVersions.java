@@ -1,6 +1,5 @@
 package io.akkord.array.internal.store;
 
-import io.akkord.api.CurrentSession;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
@@ -8,6 +7,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.array.internal.commit.ArrayFolder;

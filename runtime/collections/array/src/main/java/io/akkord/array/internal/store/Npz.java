@@ -1,6 +1,6 @@
 package io.akkord.array.internal.store;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.array.Block;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,7 +62,7 @@ public final class Npz {
 
     /** The copy loses its name at once, and its space when it is closed. */
     private static ZipFile openCopy(ArrayFile file) throws IOException {
-        Path copy = TaskEnvironment.current().scratch().resolve(UUID.randomUUID() + ".npz");
+        Path copy = WorkerEnvironment.current().scratch().resolve(UUID.randomUUID() + ".npz");
         try (InputStream in = file.stream()) {
             Files.copy(in, copy);
         } catch (IOException e) {

@@ -1,6 +1,6 @@
 package io.akkord.array.internal.store;
 
-import io.akkord.storage.ReadAhead;
+import io.akkord.storage.internal.ReadAhead;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.akkord.bag.internal.exchange;
 
 import io.akkord.api.StableHash;
-import io.akkord.api.TaskCodec;
 import io.akkord.api.internal.StateCodec;
+import io.akkord.api.internal.TaskCodec;
 import io.akkord.bag.internal.flow.StageScope;
 import io.akkord.bag.internal.run.RunEntry;
 import java.lang.reflect.Array;

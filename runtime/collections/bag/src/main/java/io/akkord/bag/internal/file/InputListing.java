@@ -1,8 +1,8 @@
 package io.akkord.bag.internal.file;
 
-import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.internal.OutputFolder;
 import io.akkord.storage.internal.store.Location;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

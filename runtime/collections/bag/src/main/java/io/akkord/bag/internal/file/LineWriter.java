@@ -8,7 +8,7 @@ import io.akkord.bag.internal.flow.Feed;
 import io.akkord.bag.internal.flow.StageScope;
 import io.akkord.formats.json.JsonText;
 import io.akkord.storage.Compression;
-import io.akkord.storage.OutputFolder;
+import io.akkord.storage.internal.OutputFolder;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;

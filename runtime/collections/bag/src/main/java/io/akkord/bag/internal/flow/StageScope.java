@@ -1,9 +1,9 @@
 package io.akkord.bag.internal.flow;
 
 import io.akkord.api.Blob;
-import io.akkord.api.TaskCodec;
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.StateCodec;
+import io.akkord.api.internal.TaskCodec;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.internal.scratch.Holds;
 import java.io.Closeable;
@@ -28,7 +28,7 @@ public final class StageScope implements Closeable {
     private static final int LARGEST_RECORD = 1 << 30;
 
     private final TaskCodec codec = TaskCodec.current();
-    private final TaskEnvironment environment = TaskEnvironment.current();
+    private final WorkerEnvironment environment = WorkerEnvironment.current();
     private final Deque<Closeable> resources = new ArrayDeque<>();
     private final Holds spills = new Holds();
     private final MemoryBudget budget = MemoryBudget.of(environment);
@@ -101,7 +101,7 @@ public final class StageScope implements Closeable {
 
     /** A blob that ends with this task, in any session, and is told to the user as spilled. */
     public Blob spill(Blob.Writing writing) throws IOException {
-        try (TaskEnvironment.Binding bound = environment.bind(spills)) {
+        try (WorkerEnvironment.Binding bound = environment.bind(spills)) {
             Blob blob = Blob.write(writing);
             environment.spilled(blob.size());
             return blob;

@@ -1,7 +1,7 @@
 package io.akkord.image.internal.tile;
 
-import io.akkord.storage.ReadAhead;
 import io.akkord.storage.Storage;
+import io.akkord.storage.internal.ReadAhead;
 import io.akkord.storage.internal.store.Guard;
 import java.io.IOException;
 import java.nio.file.Path;

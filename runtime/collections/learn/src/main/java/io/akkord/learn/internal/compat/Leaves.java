@@ -1,6 +1,7 @@
 package io.akkord.learn.internal.compat;
 
 import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.internal.fitting.Logits;
 import io.akkord.learn.tree.internal.lightgbm.Tree;
 import java.util.ArrayList;
@@ -70,7 +71,8 @@ final class Leaves {
         int leaf = node(child);
         weights[leaf] += weight;
         rows[leaf]++;
-        sums[outputs == 1 ? 0 : pile.stratum(row)][leaf] += outputs == 1 ? weight * pile.labels()[row] : weight;
+        sums[outputs == 1 ? 0 : DataAccess.INSTANCE.stratum(pile, row)][leaf] +=
+                outputs == 1 ? weight * pile.labels()[row] : weight;
     }
 
     private void addChildren(int split) {

@@ -2,6 +2,7 @@ package io.akkord.learn.internal.compat;
 
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.internal.fitting.Logits;
 import io.akkord.learn.tree.internal.lightgbm.BinnedRows;
 import io.akkord.learn.tree.internal.lightgbm.Booster;
@@ -23,7 +24,7 @@ public record Stretch(Growth growth, double rate, int rounds, long seed) {
         }
         double[] weights = new double[pile.classes().size()];
         for (int row = 0; row < pile.count(); row++) {
-            weights[pile.stratum(row)] += pile.weight(row);
+            weights[DataAccess.INSTANCE.stratum(pile, row)] += pile.weight(row);
         }
         return DoubleStream.of(Logits.prior(weights))
                 .mapToObj(score -> Tree.leaf(score, pile.count()))

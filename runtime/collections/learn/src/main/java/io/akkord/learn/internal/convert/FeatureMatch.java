@@ -4,7 +4,7 @@ import io.akkord.api.internal.UnicodeText;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
-import io.akkord.learn.data.SparseRowsBuilder;
+import io.akkord.learn.data.internal.SparseRowsBuilder;
 import io.akkord.learn.model.Model;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.value.Names;

@@ -2,9 +2,9 @@ package io.akkord.learn.internal.convert;
 
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.data.RowRefusals;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.data.internal.RowRefusals;
 import io.akkord.learn.model.ModelFunction;
 import java.util.List;
 import java.util.OptionalInt;

@@ -2,8 +2,9 @@ package io.akkord.learn.internal.convert;
 
 import io.akkord.api.Task;
 import io.akkord.learn.data.Examples;
-import io.akkord.learn.data.Segment;
-import io.akkord.learn.data.Stored;
+import io.akkord.learn.data.internal.DataAccess;
+import io.akkord.learn.data.internal.Segment;
+import io.akkord.learn.data.internal.Stored;
 import io.akkord.table.internal.engine.Partition;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -49,7 +50,7 @@ public record Segmenter(TableExamples examples, TableExamples keys, double[] sta
             int[] rows = new int[places.length];
             int from = row;
             for (; row < values.length && values[row] < end; row++) {
-                rows[places[slice.stratum(row)]]++;
+                rows[places[DataAccess.INSTANCE.stratum(slice, row)]]++;
             }
             if (row > from) {
                 segments.add(new Segment(

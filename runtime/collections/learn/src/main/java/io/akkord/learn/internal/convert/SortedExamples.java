@@ -2,8 +2,8 @@ package io.akkord.learn.internal.convert;
 
 import io.akkord.api.Task;
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.data.SplitKey;
-import io.akkord.learn.data.Stored;
+import io.akkord.learn.data.internal.SplitKey;
+import io.akkord.learn.data.internal.Stored;
 import io.akkord.table.Exprs;
 import io.akkord.table.SortOrder;
 import io.akkord.table.Table;

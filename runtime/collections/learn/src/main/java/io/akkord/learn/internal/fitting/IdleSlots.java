@@ -1,6 +1,6 @@
 package io.akkord.learn.internal.fitting;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,7 +58,7 @@ public final class IdleSlots {
     /** Returns the results of the items in their order. */
     public static <T> List<T> map(int count, IntFunction<T> item) {
         AtomicReferenceArray<T> results = new AtomicReferenceArray<>(count);
-        TaskEnvironment worker = TaskEnvironment.current();
+        WorkerEnvironment worker = WorkerEnvironment.current();
         forEach(count, () -> 1 + worker.idleSlots(), () -> index -> results.set(index, item.apply(index)));
         return IntStream.range(0, count).mapToObj(results::get).toList();
     }

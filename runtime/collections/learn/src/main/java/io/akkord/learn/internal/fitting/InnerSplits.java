@@ -1,9 +1,10 @@
 package io.akkord.learn.internal.fitting;
 
 import io.akkord.learn.data.Dataset;
-import io.akkord.learn.data.DatasetTraits;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Split;
+import io.akkord.learn.data.internal.DataAccess;
+import io.akkord.learn.data.internal.DatasetTraits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,7 +40,9 @@ public final class InnerSplits {
         } catch (LearnException tooFew) {
             return randomFolds(data, count, seed);
         }
-        return data.splitKey().isEmpty() || haveAllClasses(data, folds) ? folds : randomFolds(data, count, seed);
+        return DataAccess.INSTANCE.splitKey(data).isEmpty() || haveAllClasses(data, folds)
+                ? folds
+                : randomFolds(data, count, seed);
     }
 
     private static List<Split> randomFolds(Dataset data, int count, long seed) {

@@ -5,6 +5,7 @@ import io.akkord.image.OnDamage;
 import io.akkord.image.Processed;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
+import io.akkord.table.internal.TableAccess;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.source.TableFacts;
 import io.akkord.table.internal.value.GivenRows;
@@ -36,7 +37,8 @@ public record ImageTable(List<Column> columns, OnDamage onDamage) {
 
     public static Table of(Tables tables, List<Column> columns, List<Task<Partition>> partitions) {
         long rows = (long) partitions.size() * USUAL_ROWS_OF_A_PARTITION;
-        return tables.from(new TableFacts("predictions", columns, rows, List.of(), true, List.of()), partitions);
+        return TableAccess.INSTANCE.tableFrom(
+                tables, new TableFacts("predictions", columns, rows, List.of(), true, List.of()), partitions);
     }
 
     /** Stores results that fill one column each. */

@@ -1,6 +1,6 @@
 package io.akkord.learn.onnx.internal;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
@@ -76,7 +76,7 @@ public record LayerFeatures(byte[] network, String digest, ImagePreprocessing im
     @Override
     public Rows apply(Rows rows) {
         OnnxJar.require();
-        EmbeddingCache cache = TaskEnvironment.current().shared(EmbeddingCache.class, EmbeddingCache::new);
+        EmbeddingCache cache = WorkerEnvironment.current().shared(EmbeddingCache.class, EmbeddingCache::new);
         double[] all = Rows.allocate(rows.count(), width);
         for (int row = 0; row < rows.count(); row++) {
             double[] features = cache.featuresOf(this, rows.row(row));

@@ -1,8 +1,8 @@
 package io.akkord.learn.onnx.internal;
 
 import io.akkord.learn.data.Layout;
-import io.akkord.learn.data.RowRefusals;
 import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.internal.RowRefusals;
 import io.akkord.learn.onnx.internal.format.OnnxFile;
 import io.akkord.learn.onnx.internal.format.OnnxNode;
 import java.util.Arrays;

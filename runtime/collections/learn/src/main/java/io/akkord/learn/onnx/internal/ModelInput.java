@@ -1,9 +1,9 @@
 package io.akkord.learn.onnx.internal;
 
 import io.akkord.learn.data.Layout;
-import io.akkord.learn.data.RowRefusals;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Tensor;
+import io.akkord.learn.data.internal.RowRefusals;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

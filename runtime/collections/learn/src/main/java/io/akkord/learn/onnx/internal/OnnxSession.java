@@ -5,7 +5,7 @@ import ai.onnxruntime.OnnxTensor;
 import ai.onnxruntime.OnnxValue;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.TensorInfo;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
@@ -58,7 +58,7 @@ public final class OnnxSession implements AutoCloseable {
 
     /** @param key identifies the contents of the file, which is read only if it is not loaded */
     public OnnxSession(String key, Supplier<OnnxFile> file) {
-        networks = TaskEnvironment.current().shared(Shared.class, Shared::new).networks();
+        networks = WorkerEnvironment.current().shared(Shared.class, Shared::new).networks();
         entry = networks.acquire(key, () -> new LoadedNetwork(file.get()));
     }
 

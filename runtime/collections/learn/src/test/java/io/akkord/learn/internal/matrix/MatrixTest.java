@@ -3,12 +3,12 @@ package io.akkord.learn.internal.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
-import io.akkord.learn.data.SparseRowsBuilder;
+import io.akkord.learn.data.internal.SparseRowsBuilder;
 import io.akkord.learn.prepare.internal.fitted.Moments;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -71,7 +71,7 @@ class MatrixTest {
         Examples all = Examples.unlabelled(Made.rows(100_000, 4, 1));
         List<double[]> products = new ArrayList<>();
         for (int idle : new int[] {0, 3}) {
-            TaskEnvironment.Binding binding = new TaskEnvironment(Provisions.ofThisProcess(), () -> idle).bind();
+            WorkerEnvironment.Binding binding = new WorkerEnvironment(Provisions.ofThisProcess(), () -> idle).bind();
             try (binding) {
                 products.add(new Covariance(List.of(all), Moments.of(all)).times(new double[] {3, 6, 9, 12}));
             }

@@ -1,6 +1,6 @@
 package io.akkord.stream.internal.client;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -82,6 +82,6 @@ public final class Clients {
     }
 
     static ClientPool pool() {
-        return TaskEnvironment.current().shared(ClientPool.class, () -> new ClientPool(System::nanoTime));
+        return WorkerEnvironment.current().shared(ClientPool.class, () -> new ClientPool(System::nanoTime));
     }
 }

@@ -1,6 +1,6 @@
 package io.akkord.stream.internal.compat;
 
-import io.akkord.api.TaskCodec;
+import io.akkord.api.internal.TaskCodec;
 import java.util.Objects;
 
 /**

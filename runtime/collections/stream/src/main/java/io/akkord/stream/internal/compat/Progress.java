@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.compat;
 
 import io.akkord.api.Operation3;
-import io.akkord.api.StreamFigures;
+import io.akkord.api.internal.StreamFigures;
 import io.akkord.stream.internal.source.RewindPoints;
 import io.akkord.stream.internal.source.SplitHistory;
 import java.time.Duration;

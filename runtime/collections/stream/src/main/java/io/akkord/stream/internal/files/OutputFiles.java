@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.files;
 
 import io.akkord.storage.Storage;
-import io.akkord.storage.TableFormats;
+import io.akkord.storage.internal.TableFormats;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.value.StreamException;
 import java.io.BufferedOutputStream;

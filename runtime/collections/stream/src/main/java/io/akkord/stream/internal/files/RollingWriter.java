@@ -1,6 +1,6 @@
 package io.akkord.stream.internal.files;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.ScratchFolder;
 import io.akkord.storage.Storage;
 import io.akkord.stream.connect.StatefulSink.Context;
@@ -118,7 +118,7 @@ public final class RollingWriter {
 
     private void publish() throws Exception {
         requireNotOvertaken();
-        Path scratch = Files.createTempDirectory(TaskEnvironment.current().scratch(), "parts");
+        Path scratch = Files.createTempDirectory(WorkerEnvironment.current().scratch(), "parts");
         try {
             Map<String, Path> lines = new HashMap<>();
             for (Part part : head.closed()) {

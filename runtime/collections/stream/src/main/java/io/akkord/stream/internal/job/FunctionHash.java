@@ -3,6 +3,7 @@ package io.akkord.stream.internal.job;
 import io.akkord.api.Operation;
 import io.akkord.api.Portable;
 import io.akkord.api.StableHash;
+import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.reference.KotlinAdapters;
 import io.akkord.bag.internal.exchange.Keys;
 import java.lang.invoke.SerializedLambda;
@@ -38,7 +39,7 @@ final class FunctionHash {
     private static long hash(@Nullable Object part) throws ReflectiveOperationException {
         return switch (part) {
             case Portable<?> function ->
-                Arrays.hashCode(function.name(
+                Arrays.hashCode(ApiAccess.INSTANCE.nameOf(function,
                         own -> ByteBuffer.allocate(Long.BYTES).putLong(of(own)).array()));
             case Optional<?> optional -> of(optional.orElse(null));
             case List<?> parts ->

@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.operator;
 
 import io.akkord.api.Operation2;
-import io.akkord.api.TaskCodec;
+import io.akkord.api.internal.TaskCodec;
 import io.akkord.bag.value.Pair;
 import io.akkord.stream.value.StreamException;
 import java.lang.reflect.Field;

@@ -1,10 +1,10 @@
 package io.akkord.stream.internal.outbox;
 
-import io.akkord.api.CurrentSession;
 import io.akkord.api.Session;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.api.internal.TaskLocals;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.internal.client.Clients;
@@ -91,12 +91,12 @@ final class SinkThread<T> implements AutoCloseable {
 
     /** The session of the task itself ends with the task. */
     private static <T> Callable<T> inContextOfTask(Callable<T> call) {
-        TaskEnvironment environment = TaskEnvironment.current();
+        WorkerEnvironment environment = WorkerEnvironment.current();
         Session session = RuntimeSession.of(Session.current()).unrecorded();
         Runnable inheritance = TaskLocals.inheritance();
         return () -> {
             inheritance.run();
-            try (TaskEnvironment.Binding bound = environment.bind();
+            try (WorkerEnvironment.Binding bound = environment.bind();
                     CurrentSession current = CurrentSession.bind(() -> session)) {
                 return call.call();
             }

@@ -2,7 +2,7 @@ package io.akkord.stream.internal.plan;
 
 import io.akkord.api.Operation1;
 import io.akkord.api.Portable;
-import io.akkord.api.TaskCodec;
+import io.akkord.api.internal.TaskCodec;
 import io.akkord.bag.value.Pair;
 import java.util.Map;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.akkord.stream.internal.round;
 
 import io.akkord.api.Graph;
-import io.akkord.api.StreamFigures;
 import io.akkord.api.Task;
+import io.akkord.api.internal.StreamFigures;
 import io.akkord.api.internal.stream.StreamDetails;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.source.Offsets;

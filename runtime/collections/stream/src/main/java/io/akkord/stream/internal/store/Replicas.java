@@ -1,6 +1,6 @@
 package io.akkord.stream.internal.store;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.memory.HeapReserve;
 import java.time.Duration;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ public final class Replicas implements AutoCloseable {
     private boolean isClosed;
 
     public static Replicas ofWorker() {
-        return TaskEnvironment.current().shared(Replicas.class, Replicas::new);
+        return WorkerEnvironment.current().shared(Replicas.class, Replicas::new);
     }
 
     /** Lends a replica of this version. A task that runs at the same time gets another one. */

@@ -1,6 +1,6 @@
 package io.akkord.stream.internal.store;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.internal.memory.MemoryBudget;
@@ -43,7 +43,7 @@ final class RocksStore implements SortedStore {
 
     private static @Nullable LRUCache cache;
 
-    private final MemoryBudget budget = MemoryBudget.of(TaskEnvironment.current());
+    private final MemoryBudget budget = MemoryBudget.of(WorkerEnvironment.current());
     private final Path folder;
     private final RocksDB database;
     private final DiskReserve reserve = DiskReserve.current();
@@ -60,7 +60,7 @@ final class RocksStore implements SortedStore {
     }
 
     static Path newFolder() throws IOException {
-        return Files.createTempDirectory(TaskEnvironment.current().scratch(), "rocksdb-");
+        return Files.createTempDirectory(WorkerEnvironment.current().scratch(), "rocksdb-");
     }
 
     private static synchronized Options options() throws IOException {
@@ -68,7 +68,7 @@ final class RocksStore implements SortedStore {
             loadLibrary();
             long bytes = Math.max(
                     MIN_CACHE_BYTES,
-                    Math.min(MAX_CACHE_BYTES, TaskEnvironment.current().workingMemory() / 2));
+                    Math.min(MAX_CACHE_BYTES, WorkerEnvironment.current().workingMemory() / 2));
             cache = new LRUCache(bytes);
             // Universal compaction merges small files with each other, so that snapshots seldom upload old data again.
             options = new Options()
@@ -95,7 +95,7 @@ final class RocksStore implements SortedStore {
     }
 
     private static void loadLibrary() throws IOException {
-        Path libraries = LibraryFolder.get(TaskEnvironment.current().scratch());
+        Path libraries = LibraryFolder.get(WorkerEnvironment.current().scratch());
         try {
             NativeLibraryLoader.getInstance().loadLibrary(libraries.toString());
             RocksDB.loadLibrary();

@@ -1,10 +1,10 @@
 package io.akkord.stream.internal.store;
 
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.storage.Storage;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.stream.internal.client.Clients;
@@ -55,7 +55,7 @@ public record StateFolder(String name) {
     }
 
     private String url() {
-        return Storage.resolve(TaskEnvironment.current().stateFolder(), name);
+        return Storage.resolve(WorkerEnvironment.current().stateFolder(), name);
     }
 
     private String url(String file) {

@@ -1,12 +1,13 @@
 package io.akkord.stream.internal.task;
 
-import io.akkord.api.Awaited;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ApiAccess;
+import io.akkord.api.internal.Awaited;
 import io.akkord.api.internal.Recorded;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +36,9 @@ public final class LookupTables {
     }
 
     private static GraphHandle<?> graphOf(Session session, String name) {
-        return session.attach(
-                ((Awaited.Result) session.published(name).awaited().orElseThrow()).graph());
+        return session.attach(((Awaited.Result)
+                        ApiAccess.INSTANCE.awaited(session.published(name)).orElseThrow())
+                .graph());
     }
 
     private static boolean isPublished(Session session, String name) {

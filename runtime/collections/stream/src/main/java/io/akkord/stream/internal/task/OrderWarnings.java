@@ -1,6 +1,6 @@
 package io.akkord.stream.internal.task;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.stream.internal.StreamLog;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,7 +10,7 @@ final class OrderWarnings implements AutoCloseable {
     private final Map<String, Long> reported = new ConcurrentHashMap<>();
 
     static OrderWarnings ofWorker() {
-        return TaskEnvironment.current().shared(OrderWarnings.class, OrderWarnings::new);
+        return WorkerEnvironment.current().shared(OrderWarnings.class, OrderWarnings::new);
     }
 
     void report(String stream, String operator, long millis) {

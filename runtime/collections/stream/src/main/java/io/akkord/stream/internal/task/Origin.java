@@ -1,6 +1,6 @@
 package io.akkord.stream.internal.task;
 
-import io.akkord.api.TaskCodec;
+import io.akkord.api.internal.TaskCodec;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.stream.connect.SourceRecord;
 import io.akkord.stream.internal.SkipIds;

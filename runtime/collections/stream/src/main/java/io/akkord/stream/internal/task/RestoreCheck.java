@@ -1,8 +1,8 @@
 package io.akkord.stream.internal.task;
 
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Added;
 import io.akkord.api.internal.JournalPositions;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.stream.internal.Outages;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.job.Job;
@@ -34,7 +34,7 @@ public record RestoreCheck(
 
     /** Returns the plan with its final number. The sinks are asked unless this worker has just planned the batch before it. */
     BatchPlan checked(BatchPlan plan) throws Exception {
-        JournalPositions planned = TaskEnvironment.current().shared(JournalPositions.class, JournalPositions::new);
+        JournalPositions planned = WorkerEnvironment.current().shared(JournalPositions.class, JournalPositions::new);
         BatchPlan checked = planned.remove(series, plan.number() - 1) ? plan : afterRestart(plan);
         if (outboxSinks.isPresent() && acceptsDuplicates) {
             checked = checked.withNumber(unused(checked));

@@ -2,7 +2,7 @@ package io.akkord.stream.internal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,13 +23,13 @@ class ClientsTest {
     private final AtomicInteger made = new AtomicInteger();
     private final Set<String> open = ConcurrentHashMap.newKeySet();
     private Provisions worker;
-    private TaskEnvironment.Binding bound;
+    private WorkerEnvironment.Binding bound;
 
     @BeforeEach
     void start(@TempDir Path directory) {
         worker = new Provisions(directory, new Provisions.Limits(1 << 20, 1, List.of("*")), bytes -> {});
         worker.shared(ClientPool.class, () -> new ClientPool(nanos::get));
-        bound = new TaskEnvironment(worker).bind();
+        bound = new WorkerEnvironment(worker).bind();
     }
 
     @AfterEach

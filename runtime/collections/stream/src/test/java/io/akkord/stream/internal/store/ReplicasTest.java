@@ -2,7 +2,7 @@ package io.akkord.stream.internal.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.internal.scratch.Provisions;
@@ -52,7 +52,7 @@ class ReplicasTest {
 
     /** Checks what the earlier batches have written, adds an entry, and deletes the obsolete files. */
     private void batch(Provisions worker, int bytes) throws Exception {
-        try (TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+        try (WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
             version = Replicas.ofWorker().use(id, version, replica -> {
                 assertThat(replica.store().get(COUNTER)).isEqualTo(batches == 0 ? null : new byte[] {batches});
                 for (byte earlier = 1; earlier <= batches; earlier++) {
@@ -139,7 +139,7 @@ class ReplicasTest {
     void theCacheOfRocksDbCountsInTheWorkersBudget() throws Exception {
         batch(a, BEYOND_HEAP);
         batch(a, 1);
-        assertThat(MemoryBudget.of(new TaskEnvironment(a)).free())
+        assertThat(MemoryBudget.of(new WorkerEnvironment(a)).free())
                 .isLessThan(a.limits().workingMemory());
     }
 }

@@ -1,7 +1,7 @@
 package io.akkord.table.internal.engine;
 
-import io.akkord.api.TaskCodec;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.TaskCodec;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Holds;
 import io.akkord.storage.internal.store.OutageWaits;
 import io.akkord.table.schema.TableException;
@@ -44,14 +44,14 @@ public final class DeepStack {
     }
 
     static <T> T call(String name, Work<T> work) throws SQLException, IOException {
-        TaskEnvironment environment = TaskEnvironment.current();
-        Holds holds = TaskEnvironment.holds();
+        WorkerEnvironment environment = WorkerEnvironment.current();
+        Holds holds = WorkerEnvironment.holds();
         Runnable bindCodec = Codecs.bindingOfThisThread();
         OutageWaits waits = OutageWaits.ofThisThread();
         FutureTask<T> result = new FutureTask<>(() -> {
             bindCodec.run();
             OutageWaits.bind(waits);
-            try (TaskEnvironment.Binding bound = environment.bind(holds)) {
+            try (WorkerEnvironment.Binding bound = environment.bind(holds)) {
                 return work.run();
             } catch (StackOverflowError e) {
                 throw new TableException(TOO_DEEP);

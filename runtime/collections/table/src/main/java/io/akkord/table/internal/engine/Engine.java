@@ -1,6 +1,6 @@
 package io.akkord.table.internal.engine;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.internal.memory.MemoryBudget;
 import java.io.File;
@@ -58,7 +58,7 @@ final class Engine implements AutoCloseable {
     }
 
     /** @param setup statements that run before it is locked; it reaches no file but where they allow it */
-    static Engine start(TaskEnvironment environment, MemoryBudget budget, String setup) throws SQLException {
+    static Engine start(WorkerEnvironment environment, MemoryBudget budget, String setup) throws SQLException {
         Path temporary = environment.scratch().resolve("engine-" + UUID.randomUUID());
         NativeLibrary.load(environment.scratch());
         Engine engine = open(temporary, budget, environment.shared(DiskReserve.class, () -> DiskReserve.NONE));
@@ -105,7 +105,7 @@ final class Engine implements AutoCloseable {
     }
 
     /** The setup that allows the scratch folder, and the local ones of {@code akkord.files.allow}. */
-    static String allowingFiles(TaskEnvironment environment) {
+    static String allowingFiles(WorkerEnvironment environment) {
         List<String> folders = new ArrayList<>(List.of(environment.scratch().toString()));
         for (String allowed : environment.allowedFiles()) {
             if (allowed.equals("*")) {

@@ -1,6 +1,6 @@
 package io.akkord.table.internal.engine;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -41,7 +41,7 @@ final class EngineErrors {
         return isOutOfMemory(error) && text(error).contains("max_temp_directory_size");
     }
 
-    static SQLException readable(SQLException error, TaskEnvironment environment, boolean hasFiles) {
+    static SQLException readable(SQLException error, WorkerEnvironment environment, boolean hasFiles) {
         String text = text(error);
         String line = text.lines().findFirst().orElse("");
         Matcher forbidden = FORBIDDEN.matcher(line);

@@ -1,6 +1,6 @@
 package io.akkord.table.internal.engine;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.memory.MemoryBudget;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -8,17 +8,17 @@ import java.util.Map;
 
 /** A worker's engines, one for each setup. Safe for use by several threads. */
 final class Engines implements AutoCloseable {
-    private final TaskEnvironment environment;
+    private final WorkerEnvironment environment;
     private final MemoryBudget budget;
     private final Map<String, Engine> bySetup = new HashMap<>();
     private volatile boolean isClosed;
 
-    private Engines(TaskEnvironment environment) {
+    private Engines(WorkerEnvironment environment) {
         this.environment = environment;
         this.budget = MemoryBudget.of(environment);
     }
 
-    static Engines of(TaskEnvironment environment) {
+    static Engines of(WorkerEnvironment environment) {
         return environment.shared(Engines.class, () -> new Engines(environment));
     }
 

@@ -1,8 +1,8 @@
 package io.akkord.table.internal.engine;
 
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.EngineOwner;
 import io.akkord.api.internal.RowCount;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.api.internal.scratch.ScratchFolder;
 import io.akkord.table.schema.Column;
@@ -42,7 +42,7 @@ public final class Workspace implements AutoCloseable {
 
     private static final Duration STALL_LIMIT = Duration.ofMinutes(1);
 
-    private final TaskEnvironment environment = TaskEnvironment.current();
+    private final WorkerEnvironment environment = WorkerEnvironment.current();
     private final boolean hasFiles;
     private final Engine engine;
     private final Engines engines = Engines.of(EngineOwner.of(environment));
@@ -70,7 +70,7 @@ public final class Workspace implements AutoCloseable {
 
     /** In the worker's instance. */
     public static Workspace open() throws SQLException {
-        return new Workspace(Engine.allowingFiles(EngineOwner.of(TaskEnvironment.current())), true, STALL_LIMIT);
+        return new Workspace(Engine.allowingFiles(EngineOwner.of(WorkerEnvironment.current())), true, STALL_LIMIT);
     }
 
     /** In an instance that reaches no file, and draws no conclusions from rows. */

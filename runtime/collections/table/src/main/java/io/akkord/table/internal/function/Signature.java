@@ -2,7 +2,7 @@ package io.akkord.table.internal.function;
 
 import io.akkord.api.Operation;
 import io.akkord.api.Portable;
-import io.akkord.api.TaskCodec;
+import io.akkord.api.internal.TaskCodec;
 import io.akkord.table.internal.convert.InferredRows;
 import io.akkord.table.internal.value.ClassToken;
 import io.akkord.table.internal.value.Names;

@@ -2,10 +2,10 @@ package io.akkord.table.internal.job;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Redaction;
-import io.akkord.storage.CommitState;
-import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.internal.CommitState;
+import io.akkord.storage.internal.OutputFolder;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.akkord.table.internal.job;
 
 import io.akkord.api.AkkordException;
-import io.akkord.api.CurrentSession;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.job.NamedGraphs.State;
 import io.akkord.table.internal.query.Notices;

@@ -2,7 +2,6 @@ package io.akkord.table.internal.job;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
-import io.akkord.api.CurrentSession;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
@@ -12,6 +11,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.TaskStatus;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.table.internal.query.Runner;

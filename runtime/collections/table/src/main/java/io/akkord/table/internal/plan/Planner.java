@@ -1,8 +1,8 @@
 package io.akkord.table.internal.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Added;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.engine.DeepStack;
 import io.akkord.table.internal.engine.Sql;
@@ -101,7 +101,7 @@ public final class Planner {
     /** Makes a plan that asks for real sizes where a wrong estimate would be costly. */
     public static Answer planAdaptively(Request request, List<TableSource.Listing> listings)
             throws SQLException, IOException {
-        int slots = TaskEnvironment.current().slots();
+        int slots = WorkerEnvironment.current().slots();
         Answer answer = DeepStack.call(() -> answer(request, listings, () -> Measurements.of(Map.of(), slots)));
         return answer.adaptation().isEmpty() || Adaptation.isPossible(answer.plan()) ? answer : plan(request, listings);
     }

@@ -1,7 +1,7 @@
 package io.akkord.table.internal.query;
 
-import io.akkord.api.CurrentSession;
 import io.akkord.api.Session;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.query.Heading.SourceColumns;
 import java.util.Collections;

@@ -1,11 +1,12 @@
 package io.akkord.table.internal.query;
 
 import io.akkord.api.AkkordException;
-import io.akkord.api.Awaited;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.ApiAccess;
+import io.akkord.api.internal.Awaited;
 import io.akkord.api.internal.QueryLabel;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.RuntimeSession;
@@ -31,7 +32,7 @@ public record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> exten
     public static <R> KeptPartitions<R> published(Runner runner, Query query, Output<R, List<Extent>> output) {
         String name = nameOf(runner);
         Task<List<Extent>> all = runner.session().published(name);
-        return awaited(runner, ((Awaited.Result) all.awaited().orElseThrow()).graph(), () -> {
+        return awaited(runner, ((Awaited.Result) ApiAccess.INSTANCE.awaited(all).orElseThrow()).graph(), () -> {
             runner.labels().running().during(() -> runner.session().publish(name, query.run(output)));
             return runner.labels().step("fetch").during(() -> runner.session().compute(all));
         });

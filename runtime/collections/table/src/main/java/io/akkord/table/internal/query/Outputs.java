@@ -2,7 +2,7 @@ package io.akkord.table.internal.query;
 
 import io.akkord.api.Operation1;
 import io.akkord.api.Task;
-import io.akkord.storage.OutputFolder;
+import io.akkord.storage.internal.OutputFolder;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.engine.Rows;
 import io.akkord.table.internal.engine.Sink;

@@ -1,12 +1,12 @@
 package io.akkord.table.internal.statement;
 
 import io.akkord.table.CachedTable;
-import io.akkord.table.SqlScript;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.query.QueryErrors;
 import io.akkord.table.internal.source.sql.DynamicPivot;
+import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.internal.source.sql.SqlTokens;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;

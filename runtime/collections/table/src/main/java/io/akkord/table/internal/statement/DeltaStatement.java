@@ -1,15 +1,16 @@
 package io.akkord.table.internal.statement;
 
 import io.akkord.table.DeltaTable;
-import io.akkord.table.SqlScript;
 import io.akkord.table.Table;
 import io.akkord.table.TableWriter;
 import io.akkord.table.Tables;
 import io.akkord.table.format.DeltaCommit;
+import io.akkord.table.internal.TableAccess;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.internal.lakewrite.DeltaWrites;
 import io.akkord.table.internal.lakewrite.Subqueries;
+import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.internal.source.sql.SqlTokens;
 import io.akkord.table.internal.value.Names;
 import io.akkord.table.schema.TableException;
@@ -227,7 +228,7 @@ final class DeltaStatement {
             return used.stream().map(all::get).toArray();
         };
         List<String> read = subqueries.stream()
-                .flatMap(rows -> rows.tasks().query().scanned().stream())
+                .flatMap(rows -> TableAccess.INSTANCE.query(rows.tasks()).scanned().stream())
                 .flatMap(source -> source instanceof LakeSource lake ? Stream.of(lake.location()) : Stream.empty())
                 .toList();
         return use.apply(

@@ -132,7 +132,7 @@ public final class SqlSession implements AutoCloseable {
     }
 
     /**
-     * @param statement one of {@link io.akkord.table.SqlScript#statements}
+     * @param statement one of {@link io.akkord.table.internal.source.sql.SqlScript#statements}
      * @param values for {@code {0}}, {@code {1}} and so on; the statement need not use all
      */
     public StatementResult execute(String statement, List<@Nullable Object> values) {

@@ -1,11 +1,11 @@
 package io.akkord.table.internal.write;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.os.FileNames;
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.api.internal.os.OperatingSystem;
-import io.akkord.storage.OutputFolder;
-import io.akkord.storage.OutputFolder.Part;
+import io.akkord.storage.internal.OutputFolder;
+import io.akkord.storage.internal.OutputFolder.Part;
 import io.akkord.table.internal.engine.Sink;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.engine.Workspace;
@@ -29,7 +29,7 @@ public record PartSink(OutputFolder folder, OutputFormat format, List<String> ke
             throws SQLException, IOException {
         Path written = workspace.newFile("");
         boolean marksKeys = !keys.isEmpty()
-                && FileNames.ignoresCase(TaskEnvironment.current().scratch());
+                && FileNames.ignoresCase(WorkerEnvironment.current().scratch());
         String rows = marksKeys ? MarkedKeys.select(select, columns, keys) : select;
         if (workspace.produced(Copy.ofParts(format, keys, columns).run(workspace, rows, columns, written)) == 0) {
             return List.of();

@@ -1,12 +1,12 @@
 package io.akkord.table.internal.write;
 
-import io.akkord.api.CurrentSession;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.Redaction;
 import io.akkord.storage.Compression;
-import io.akkord.storage.FileVersions;
 import io.akkord.storage.Storage;
-import io.akkord.storage.TableFormats;
+import io.akkord.storage.internal.FileVersions;
+import io.akkord.storage.internal.TableFormats;
 import io.akkord.table.schema.TableException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,7 +3,7 @@ package io.akkord.table.internal.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.internal.memory.OutOfMemory;
 import io.akkord.api.internal.memory.RunningTask;
@@ -36,15 +36,15 @@ class WorkspaceTest {
 
     private Path allowed;
     private Provisions worker;
-    private TaskEnvironment environment;
-    private TaskEnvironment.Binding bound;
+    private WorkerEnvironment environment;
+    private WorkerEnvironment.Binding bound;
 
     @BeforeEach
     void startWorker() throws IOException {
         allowed = Files.createDirectory(directory.resolve("it's"));
         worker = new Provisions(
                 directory, new Provisions.Limits(32 << 20, 1, List.of(allowed.toString(), "s3://bucket")), bytes -> {});
-        environment = new TaskEnvironment(worker);
+        environment = new WorkerEnvironment(worker);
         bound = environment.bind();
     }
 
@@ -160,7 +160,7 @@ class WorkspaceTest {
 
     private void assertStoppedBy(Consumer<Thread> stop) throws Exception {
         FutureTask<Long> task = new FutureTask<>(() -> {
-            try (TaskEnvironment.Binding here = environment.bind();
+            try (WorkerEnvironment.Binding here = environment.bind();
                     Workspace workspace = Workspace.open()) {
                 return workspace.execute(ENDLESS + Sql.text(allowed.resolve("begun.csv")));
             }
@@ -220,7 +220,7 @@ class WorkspaceTest {
         try (MemoryBudget.Claim training = budget.reserve(24 << 20)) {
             try (Workspace workspace = Workspace.open()) {
                 workspace.execute("CREATE TEMP TABLE large AS SELECT hash(range) FROM range(6000000)");
-                try (TaskEnvironment.Binding task = pure.bind()) {
+                try (WorkerEnvironment.Binding task = pure.bind()) {
                     assertThatThrownBy(() -> workspace.text("SELECT max(hash(range)) FROM range(10000000000)"))
                             .matches(OutOfMemory::isDisplacement);
                 }

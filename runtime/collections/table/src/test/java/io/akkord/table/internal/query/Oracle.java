@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.table.internal.engine.Partition;
@@ -76,7 +76,7 @@ final class Oracle implements AutoCloseable {
 
     /** Plans depend on the number of slots, which must not be that of the machine. */
     private final Provisions planner = new Provisions(
-            TaskEnvironment.current().scratch(), new Provisions.Limits(256 << 20, 2, List.of("*")), bytes -> {});
+            WorkerEnvironment.current().scratch(), new Provisions.Limits(256 << 20, 2, List.of("*")), bytes -> {});
 
     private final Workspace plain;
     private final Session session = new InlineSession();
@@ -152,7 +152,7 @@ final class Oracle implements AutoCloseable {
     }
 
     Query plan(Relation relation, Layout layout) {
-        try (TaskEnvironment.Binding bound = new TaskEnvironment(planner).bind()) {
+        try (WorkerEnvironment.Binding bound = new WorkerEnvironment(planner).bind()) {
             return Query.plan(session, relation, layout.partitionBytes(), Optional.empty(), true);
         }
     }

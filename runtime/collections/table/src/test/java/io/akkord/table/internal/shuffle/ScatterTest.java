@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Blob;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.engine.Workspace;
@@ -73,7 +73,7 @@ class ScatterTest {
     @Test
     void aPartitionMayBeLargerThanTheWorkingMemory(@TempDir Path folder) throws Exception {
         try (Provisions worker = new Provisions(folder, new Provisions.Limits(32 << 20, 1, List.of()), bytes -> {});
-                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind();
+                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind();
                 Workspace workspace = Workspace.open()) {
             List<BucketRows> pieces = scatter(
                     workspace, "SELECT repeat(md5(i::VARCHAR), 32), (i % 40)::SMALLINT FROM range(80000) t(i)", 40);

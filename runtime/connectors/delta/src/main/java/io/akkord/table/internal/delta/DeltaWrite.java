@@ -3,7 +3,7 @@ package io.akkord.table.internal.delta;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.TableFormats;
+import io.akkord.storage.internal.TableFormats;
 import io.akkord.storage.internal.store.LocalStore;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.table.internal.delta.files.DataFileNames;

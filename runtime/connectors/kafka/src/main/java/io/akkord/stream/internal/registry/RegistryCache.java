@@ -1,6 +1,6 @@
 package io.akkord.stream.internal.registry;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.stream.internal.client.Clients;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,7 +31,7 @@ final class RegistryCache implements AutoCloseable {
     }
 
     static RegistryCache ofWorker() {
-        return TaskEnvironment.current().shared(RegistryCache.class, () -> new RegistryCache(System::nanoTime));
+        return WorkerEnvironment.current().shared(RegistryCache.class, () -> new RegistryCache(System::nanoTime));
     }
 
     /** Also remembers an {@link IllegalArgumentException}, which says that the records with this key cannot be read. */

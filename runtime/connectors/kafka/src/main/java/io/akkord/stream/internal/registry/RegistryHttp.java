@@ -4,9 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.storage.internal.store.Guard;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.stream.value.StreamException;
@@ -93,7 +93,7 @@ record RegistryHttp(String url, RegistrySettings settings) {
     }
 
     private HttpURLConnection connect(String path) throws IOException {
-        if (!new Guard(TaskEnvironment.current().allowedFiles()).allows(Location.of(url))) {
+        if (!new Guard(WorkerEnvironment.current().allowedFiles()).allows(Location.of(url))) {
             throw new StreamException(url + " is not allowed; add that to akkord.files.allow on the workers");
         }
         if (path.matches("[^?]*(/|%2F|%5C)\\.\\..*")) {

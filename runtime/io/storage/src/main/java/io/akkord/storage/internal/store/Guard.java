@@ -1,7 +1,7 @@
 package io.akkord.storage.internal.store;
 
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.WorkerEnvironment;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ public record Guard(List<String> allowed) {
 
     /** Returns a path for a caller that opens it directly, or throws if the current task may not reach it. */
     public static Path checked(Path file) throws IOException {
-        List<String> allowed = TaskEnvironment.current().allowedFiles();
+        List<String> allowed = WorkerEnvironment.current().allowedFiles();
         if (!allowed.contains("*")) {
             new Guard(allowed).check(Location.of(real(file.toAbsolutePath())));
         }

@@ -1,6 +1,6 @@
 package io.akkord.storage.internal.web;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.storage.internal.store.Entry;
 import io.akkord.storage.internal.store.Location;
@@ -41,7 +41,7 @@ final class Downloads {
     }
 
     Copy keep(Location file, Exchange answer) throws IOException {
-        Path copy = TaskEnvironment.current().scratch().resolve(UUID.randomUUID() + ".download");
+        Path copy = WorkerEnvironment.current().scratch().resolve(UUID.randomUUID() + ".download");
         MessageDigest digest = newDigest();
         try {
             long size;

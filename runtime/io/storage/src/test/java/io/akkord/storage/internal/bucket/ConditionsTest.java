@@ -2,9 +2,9 @@ package io.akkord.storage.internal.bucket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.storage.FileVersions;
-import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
+import io.akkord.storage.internal.FileVersions;
+import io.akkord.storage.internal.OutputFolder;
 import io.akkord.storage.internal.testkit.MockS3;
 import java.io.IOException;
 import java.util.ArrayList;

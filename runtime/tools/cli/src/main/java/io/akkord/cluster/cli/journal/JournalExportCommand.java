@@ -1,7 +1,7 @@
 package io.akkord.cluster.cli.journal;
 
 import io.akkord.api.GraphId;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.command.StoredGraphArgument;

@@ -2,7 +2,7 @@ package io.akkord.cluster.cli.journal;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
-import io.akkord.api.StreamFigures;
+import io.akkord.api.internal.StreamFigures;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.command.StoredGraphConverter;

@@ -1,6 +1,6 @@
 package io.akkord.cluster.console.page;
 
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.console.run.Run;
 import io.akkord.core.supervisor.Summaries;

@@ -1,7 +1,7 @@
 package io.akkord.cluster.console.page;
 
 import io.akkord.actors.measure.Measurement;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.cluster.cli.graph.StreamListEntry;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.console.run.GraphSource;

@@ -4,7 +4,7 @@ import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.StreamFigures;
+import io.akkord.api.internal.StreamFigures;
 import io.akkord.api.internal.stream.StreamDetails;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.graph.StreamListEntry;

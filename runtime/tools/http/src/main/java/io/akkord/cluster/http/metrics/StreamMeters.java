@@ -1,6 +1,6 @@
 package io.akkord.cluster.http.metrics;
 
-import io.akkord.api.StreamFigures;
+import io.akkord.api.internal.StreamFigures;
 import io.akkord.cluster.http.metrics.StreamSurvey.Entry;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;

@@ -2,6 +2,7 @@ package io.akkord.samples.bench.learn;
 
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.samples.learn.Clouds;
 import io.akkord.storage.Storage;
 import java.io.IOException;
@@ -69,7 +70,8 @@ enum LearnTable {
 
     private static Generator clouds(int count) {
         Examples all = new Clouds(20).rows(count, 1);
-        return (row, random) -> line(all.stratum(row), all.rows().row(row));
+        return (row, random) ->
+                line(DataAccess.INSTANCE.stratum(all, row), all.rows().row(row));
     }
 
     /** Has 26 classes in ten styles each, with small whole numbers as features. */

@@ -7,7 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.api.Sharing;
-import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.StandingGraphs;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.Connector;
 import io.akkord.cluster.cli.journal.ClusterBackupSource;

@@ -142,7 +142,8 @@ class BucketArraysTest {
                 NumpyFiles.savingStack(chunked(numbers(9, 9), 9, 9), bucket).get(0));
         STORAGE.write(bucket + "/cut.npy", Storage.Content.of(STORAGE.read(STORAGE.stat(whole), 0, 200)));
 
-        assertThat(NumpyFiles.openArchive(bucket + "/a.npz", "x")
+        assertThat(ChunkedArrays.in(session)
+                        .npz(bucket + "/a.npz", "x")
                         .compute(session)
                         .doubles())
                 .containsExactly(0, 1, 2, 3, 4);

@@ -5,7 +5,7 @@ import static io.akkord.samples.clicks.TestDatabase.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.formats.json.JsonText;
 import io.akkord.storage.internal.testkit.Warnings;
@@ -268,7 +268,7 @@ class JdbcSourceTest {
         try (Provisions a = new Provisions(directory, limits, bytes -> {});
                 Provisions b = new Provisions(directory, limits, bytes -> {})) {
             for (Provisions worker : List.of(a, b, a)) {
-                try (TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+                try (WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
                     executeAndPoll(insert(worker == a ? "a" : "b"));
                 }
                 assertThat(database.query("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity"

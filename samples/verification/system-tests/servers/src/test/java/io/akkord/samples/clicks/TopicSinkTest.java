@@ -3,7 +3,7 @@ package io.akkord.samples.clicks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.StatefulSink;
@@ -58,7 +58,7 @@ class TopicSinkTest {
 
     private static String write(Provisions worker, Topic topic, long batch, Instant planned, String memo)
             throws Exception {
-        try (TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+        try (WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
             return ((StatefulSink<Integer>) topic.<Integer>json(value -> null))
                     .write(
                             new StatefulSink.Context(

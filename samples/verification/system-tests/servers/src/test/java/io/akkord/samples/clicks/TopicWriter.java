@@ -2,7 +2,7 @@ package io.akkord.samples.clicks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.RejectedRecordsException;
@@ -69,7 +69,7 @@ final class TopicWriter implements AutoCloseable {
                 memo,
                 events.stream().map(Event::time).toList(),
                 previous);
-        try (TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+        try (WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
             memo = ((StatefulSink<Event>) topic.<Event>records(event -> Objects.requireNonNull(event.content())))
                     .write(context, events)
                     .memo();

@@ -3,7 +3,7 @@ package io.akkord.stream.mqtt;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
 import io.akkord.cluster.postgres.Mosquitto;
 import io.akkord.samples.sensors.Uplink;
@@ -116,7 +116,7 @@ abstract class MqttFixture {
         }
 
         <T> T call(Callable<T> task) throws Exception {
-            try (TaskEnvironment.Binding bound = new TaskEnvironment(given).bind()) {
+            try (WorkerEnvironment.Binding bound = new WorkerEnvironment(given).bind()) {
                 return task.call();
             }
         }

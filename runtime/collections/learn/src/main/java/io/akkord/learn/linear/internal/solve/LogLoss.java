@@ -2,6 +2,7 @@ package io.akkord.learn.linear.internal.solve;
 
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.internal.fitting.Logits;
 import io.akkord.learn.prepare.internal.fitted.Moments;
 import java.util.Arrays;
@@ -64,9 +65,9 @@ public record LogLoss(double[] prior, double[] means, double[] scales, double we
                 scores[first + output] = Vectors.dot(byOutput[output], features);
             }
             double share = examples.weight(row) / weight;
-            double right = scores[examples.stratum(row)];
+            double right = scores[DataAccess.INSTANCE.stratum(examples, row)];
             value += share * (Logits.softmax(scores) - right);
-            scores[examples.stratum(row)] -= 1;
+            scores[DataAccess.INSTANCE.stratum(examples, row)] -= 1;
             for (int output = 0; output < outputs; output++) {
                 addTo(gradients[output], share * scores[first + output], features);
             }

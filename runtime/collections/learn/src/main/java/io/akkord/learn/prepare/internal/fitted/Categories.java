@@ -2,10 +2,10 @@ package io.akkord.learn.prepare.internal.fitted;
 
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
-import io.akkord.learn.data.DatasetTraits;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.internal.DatasetTraits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.akkord.learn.prepare.internal.fitted;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
-import io.akkord.learn.data.SparseRowsBuilder;
+import io.akkord.learn.data.internal.SparseRowsBuilder;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;

@@ -2,6 +2,7 @@ package io.akkord.learn.svm.internal.solve;
 
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.internal.matrix.VectorMath;
 import io.akkord.learn.linear.internal.solve.Descent;
 import io.akkord.learn.linear.internal.solve.LogLoss;
@@ -47,7 +48,7 @@ public final class Calibration {
 
     private static Examples between(Examples margins, int own, int other) {
         int[] rows = IntStream.range(0, margins.count())
-                .filter(row -> margins.stratum(row) == own)
+                .filter(row -> DataAccess.INSTANCE.stratum(margins, row) == own)
                 .toArray();
         double[] values = IntStream.of(rows)
                 .mapToDouble(row -> margins.rows().at(row, other))

@@ -2,8 +2,9 @@ package io.akkord.learn.svm.internal.solve;
 
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
-import io.akkord.learn.data.SparseRowsBuilder;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.data.internal.DataAccess;
+import io.akkord.learn.data.internal.SparseRowsBuilder;
 import io.akkord.learn.internal.matrix.ColumnIndex;
 import io.akkord.learn.model.Predictions;
 import java.util.Arrays;
@@ -95,7 +96,7 @@ public final class LibsvmModel {
         List<int[]> pairs = pairs(model.label);
         forEachKernel(examples.rows(), (kernels, row) -> {
             svm.svm_predict_values(model, kernels, ofPairs);
-            int own = examples.stratum(row);
+            int own = DataAccess.INSTANCE.stratum(examples, row);
             for (int i = 0; i < ofPairs.length; i++) {
                 int[] pair = pairs.get(i);
                 if (own == pair[0] || own == pair[1]) {

@@ -2,6 +2,7 @@ package io.akkord.learn.svm.internal.solve;
 
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.internal.fitting.IdleSlots;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -43,8 +44,9 @@ public final class SmoTraining {
             model.sv_coef = new double[][] {solutions.get(0).coefficients()};
         } else {
             model.nr_class = classes.size();
-            model.label =
-                    classes.stream().mapToInt(rows -> all.stratum(rows[0])).toArray();
+            model.label = classes.stream()
+                    .mapToInt(rows -> DataAccess.INSTANCE.stratum(all, rows[0]))
+                    .toArray();
             model.nSV = classes.stream()
                     .mapToInt(rows ->
                             (int) IntStream.of(rows).filter(isVector::get).count())
@@ -82,7 +84,7 @@ public final class SmoTraining {
     private static List<int[]> rowsByClass(Examples all) {
         return IntStream.range(0, Math.max(1, all.classes().size()))
                 .mapToObj(label -> IntStream.range(0, all.count())
-                        .filter(row -> all.stratum(row) == label && all.weight(row) > 0)
+                        .filter(row -> DataAccess.INSTANCE.stratum(all, row) == label && all.weight(row) > 0)
                         .toArray())
                 .filter(rows -> rows.length > 0)
                 .toList();

@@ -1,7 +1,7 @@
 package io.akkord.learn.tree.internal.forest;
 
 import io.akkord.learn.data.Rows;
-import io.akkord.learn.data.SparseRowsBuilder;
+import io.akkord.learn.data.internal.SparseRowsBuilder;
 import io.akkord.learn.internal.fitting.Interrupts;
 import io.akkord.learn.tree.internal.lightgbm.Growth;
 import io.akkord.learn.tree.internal.lightgbm.Tree;

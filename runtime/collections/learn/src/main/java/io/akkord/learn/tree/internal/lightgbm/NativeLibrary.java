@@ -7,7 +7,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import com.microsoft.ml.lightgbm.lightgbmlib;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.os.NativeCode;
 import io.akkord.api.internal.os.OperatingSystem;
 import io.akkord.api.internal.scratch.LibraryFolder;
@@ -169,7 +169,7 @@ public final class NativeLibrary {
         String ending = Map.of("osx", ".dylib", "windows", ".dll").getOrDefault(system, ".so");
         String platform = system + "/" + System.getProperty("os.arch").replace("amd64", "x86_64");
         Path folder = Files.createTempDirectory(
-                LibraryFolder.get(TaskEnvironment.current().scratch()), "lightgbm-");
+                LibraryFolder.get(WorkerEnvironment.current().scratch()), "lightgbm-");
         Path file = folder.resolve("lib_lightgbm" + ending);
         try (InputStream packed =
                 lightgbmlib.class.getResourceAsStream("/lightgbm4j/" + platform + "/" + file.getFileName())) {

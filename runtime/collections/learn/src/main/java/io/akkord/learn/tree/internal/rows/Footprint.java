@@ -1,7 +1,7 @@
 package io.akkord.learn.tree.internal.rows;
 
 import io.akkord.api.Task;
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.internal.fitting.DatasetShards;
@@ -52,7 +52,7 @@ public record Footprint(long rows, double rowBytes, int sampleRows, double sampl
     }
 
     public int chooseShards(int asked, int parts, String partsName) {
-        long memory = TaskEnvironment.current().workingMemory();
+        long memory = WorkerEnvironment.current().workingMemory();
         String shortage = "all " + rows + " rows need about " + (bytes(1) >> 20)
                 + " MiB, and akkord.worker.working-memory is " + (memory >> 20) + " MiB";
         int shards = (int) Math.max(asked, DatasetShards.needed(rows, MOST_ROWS));

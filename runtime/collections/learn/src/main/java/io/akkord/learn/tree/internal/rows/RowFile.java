@@ -5,9 +5,10 @@ import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
-import io.akkord.learn.data.Partition;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.SparseIndex;
+import io.akkord.learn.data.internal.DataAccess;
+import io.akkord.learn.data.internal.Partition;
 import io.akkord.learn.internal.fitting.Interrupts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,7 +67,11 @@ public record RowFile(
     public static RowFile of(Dataset data, Partition partition, List<String> classes, Examples stored)
             throws IOException {
         Examples raw = partition.select(classes, stored);
-        return write(data.target().classes(), data.isSparse() ? data.transformedSparsely(raw) : data.transformed(raw));
+        return write(
+                data.target().classes(),
+                data.isSparse()
+                        ? DataAccess.INSTANCE.transformedSparsely(data, raw)
+                        : DataAccess.INSTANCE.transformed(data, raw));
     }
 
     private static RowFile write(List<String> classes, Examples examples) throws IOException {
@@ -81,7 +86,9 @@ public record RowFile(
                 double[] labels = new double[to - from];
                 double[] weights = new double[to - from];
                 for (int row = from; row < to; row++) {
-                    labels[row - from] = classes.isEmpty() ? examples.labels()[row] : indices[examples.stratum(row)];
+                    labels[row - from] = classes.isEmpty()
+                            ? examples.labels()[row]
+                            : indices[DataAccess.INSTANCE.stratum(examples, row)];
                     weights[row - from] = examples.weight(row);
                 }
                 arrays.write(out, labels, 0, labels.length);

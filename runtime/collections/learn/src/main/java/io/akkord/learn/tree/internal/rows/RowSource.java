@@ -1,7 +1,7 @@
 package io.akkord.learn.tree.internal.rows;
 
 import io.akkord.learn.data.Rows;
-import io.akkord.learn.data.Shuffle;
+import io.akkord.learn.data.internal.Shuffle;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package io.akkord.learn.tree.internal.rows;
 
-import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.learn.internal.fitting.Interrupts;
 import java.util.function.Supplier;
@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /** Reserves memory for the tasks that grow trees on one worker, and divides its idle slots among them. Safe for use by several threads. */
 public final class WorkerShare implements AutoCloseable {
 
-    private final TaskEnvironment environment = TaskEnvironment.current();
+    private final WorkerEnvironment environment = WorkerEnvironment.current();
     private final MemoryBudget budget = MemoryBudget.of(environment);
     private int running;
     private int waiting;
@@ -16,7 +16,7 @@ public final class WorkerShare implements AutoCloseable {
     private WorkerShare() {}
 
     public static WorkerShare current() {
-        return TaskEnvironment.current().shared(WorkerShare.class, WorkerShare::new);
+        return WorkerEnvironment.current().shared(WorkerShare.class, WorkerShare::new);
     }
 
     /** Runs the work as soon as so much memory is free, or no other work runs. */

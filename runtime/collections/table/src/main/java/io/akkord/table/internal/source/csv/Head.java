@@ -1,6 +1,6 @@
 package io.akkord.table.internal.source.csv;
 
-import io.akkord.storage.Compression;
+import io.akkord.storage.internal.StorageAccess;
 import io.akkord.table.internal.source.file.ColumnNames;
 import io.akkord.table.internal.source.text.BadRow;
 import io.akkord.table.internal.source.text.SkipListener;
@@ -106,7 +106,7 @@ record Head(
                 && NAMES_BETWEEN_SPACES.matcher(text).lookingAt()) {
             return read(file, given.withSeparator(' '), extras, skip);
         }
-        char usual = Compression.withoutEnding(name).matches("(?i).*\\.(tsv|tab)") ? '\t' : ',';
+        char usual = StorageAccess.INSTANCE.withoutEnding(name).matches("(?i).*\\.(tsv|tab)") ? '\t' : ',';
         List<Head> heads = new ArrayList<>();
         for (int i = 0; i < SEPARATORS.length(); i++) {
             char separator = SEPARATORS.charAt(i);

@@ -1,9 +1,9 @@
 package io.akkord.table.internal.source.file;
 
 import io.akkord.api.internal.Redaction;
-import io.akkord.storage.Listing;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.internal.Listing;
 import io.akkord.table.internal.source.GivenOptions;
 import io.akkord.table.schema.TableException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.akkord.table.internal.source.jdbc;
 
-import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.Surroundings;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.database.Connections;
 import io.akkord.database.Connections.Use;
 import io.akkord.database.SqlFailure;
@@ -58,7 +58,7 @@ public record Database(
 
     /** For tasks: a connection that commits nothing by itself. What it throws is to be {@linkplain #describe described}, and not passed on. */
     public Connection connect(Use use) throws SQLException, IOException {
-        requireAllowed(TaskEnvironment.current().allowedFiles());
+        requireAllowed(WorkerEnvironment.current().allowedFiles());
         Properties login = new Properties();
         user.ifPresent(name -> login.setProperty("user", name));
         try {

@@ -1,11 +1,11 @@
 package io.akkord.table.internal.source.sql;
 
 import io.akkord.formats.text.BinaryFormat;
-import io.akkord.storage.Compression;
-import io.akkord.storage.Listing;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.storage.TableFormats;
+import io.akkord.storage.internal.Listing;
+import io.akkord.storage.internal.StorageAccess;
+import io.akkord.storage.internal.TableFormats;
 import io.akkord.table.format.AvroOptions;
 import io.akkord.table.format.CsvOptions;
 import io.akkord.table.format.ExcelOptions;
@@ -59,8 +59,9 @@ enum FileFormat {
 
     static Optional<FileFormat> ofName(String name) {
         return Arrays.stream(values())
-                .filter(format ->
-                        format.names.matcher(Compression.withoutEnding(name)).matches())
+                .filter(format -> format.names
+                        .matcher(StorageAccess.INSTANCE.withoutEnding(name))
+                        .matches())
                 .findFirst();
     }
 
@@ -111,7 +112,8 @@ enum FileFormat {
                                     FileSet.shown(other.get()),
                                     FileSet.shown(example),
                                     example.name()
-                                            .substring(Compression.withoutEnding(example.name())
+                                            .substring(StorageAccess.INSTANCE
+                                                    .withoutEnding(example.name())
                                                     .lastIndexOf('.'))));
         }
     }

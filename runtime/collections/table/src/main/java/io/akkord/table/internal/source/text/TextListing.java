@@ -3,9 +3,9 @@ package io.akkord.table.internal.source.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.storage.Compression;
-import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.internal.OutputFolder;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.source.GivenOptions;
 import io.akkord.table.internal.source.TableFacts;

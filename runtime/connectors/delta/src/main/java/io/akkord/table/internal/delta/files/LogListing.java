@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.internal.StorageAccess;
 import io.akkord.storage.internal.store.Entry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -167,7 +168,8 @@ public final class LogListing {
     }
 
     private void listBlock(long first) throws IOException {
-        storage.filesStartingWith(folder, prefix(first).substring(0, DIGITS_OF_A_BLOCK))
+        StorageAccess.INSTANCE
+                .filesStartingWith(storage, folder, prefix(first).substring(0, DIGITS_OF_A_BLOCK))
                 .forEach(this::add);
     }
 

@@ -1,0 +1,40 @@
+package io.akkord.learn.tree.internal;
+
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.prepare.internal.PrepareAccess;
+import io.akkord.learn.prepare.internal.fitted.CategoryCodes;
+import io.akkord.learn.tree.TreeModel;
+import io.akkord.learn.tree.internal.lightgbm.ModelText;
+import io.akkord.learn.tree.internal.lightgbm.PandasCategories;
+import io.akkord.learn.tree.internal.lightgbm.Tree;
+import io.akkord.learn.tree.internal.lightgbm.TreeDetails;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads a text that LightGBM has saved. */
+public final class LightGbmFile {
+
+    private static final System.Logger LOG = System.getLogger(LightGbmFile.class.getName());
+
+    private LightGbmFile() {}
+
+    public static Model read(String text) {
+        ModelText form = ModelText.ofHeader(text);
+        List<Tree> trees = form.read(text);
+        if (form.target().hasClasses()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "LightGBM's text does not name its classes, so they count from 0 in the sorted order of the labels; Models.withClasses or --classes names them");
+        }
+        Optional<TreeDetails> details = Optional.of(new TreeDetails(form.objective(), 1, Optional.empty()));
+        Optional<CategoryCodes> step = PandasCategories.step(text, form.layout(), trees);
+        if (step.isEmpty()) {
+            return new TreeModel(form.layout(), form.target(), form.isForest(), trees, details);
+        }
+        Layout coded = step.get().layout();
+        Model inner = new TreeModel(
+                coded, form.target(), form.isForest(), PandasCategories.reorder(trees, form.layout(), coded), details);
+        return PrepareAccess.INSTANCE.preparedModelOf(step.get().input(), step.get(), inner);
+    }
+}
