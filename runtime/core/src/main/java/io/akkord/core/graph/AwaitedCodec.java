@@ -1,9 +1,9 @@
 package io.akkord.core.graph;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.Awaited;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
-import io.akkord.api.internal.Awaited;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

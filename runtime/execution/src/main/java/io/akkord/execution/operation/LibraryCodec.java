@@ -2,9 +2,9 @@ package io.akkord.execution.operation;
 
 import io.akkord.api.Operation;
 import io.akkord.api.internal.StateCodec;
+import io.akkord.api.internal.TaskCodec;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
-import io.akkord.api.internal.TaskCodec;
 import io.akkord.core.graph.CapturedValues;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.TableCodec;

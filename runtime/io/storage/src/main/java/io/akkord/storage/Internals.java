@@ -8,7 +8,6 @@ import io.akkord.storage.internal.store.Location;
 import io.akkord.storage.internal.store.Store;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 /** Found by name through {@link io.akkord.api.internal.Access}. */
 final class Internals implements StorageAccess {
@@ -46,11 +45,6 @@ final class Internals implements StorageAccess {
     @Override
     public Entry entry(StoredFile file) {
         return file.entry();
-    }
-
-    @Override
-    public Optional<String> contentType(Storage storage, StoredFile file) throws IOException {
-        return storage.contentType(file);
     }
 
     @Override

@@ -257,14 +257,6 @@ public final class Storage {
     }
 
     /**
-     * Returns the {@code Content-Type} that a web server declares for a file, which may require a request. The result
-     * is empty for other stores.
-     */
-    Optional<String> contentType(StoredFile file) throws IOException {
-        return Optional.of(store(locate(file)).contentType(file.entry())).filter(type -> !type.isEmpty());
-    }
-
-    /**
      * Returns when a file was last written, by the clock of its store. In a bucket this takes a request. The result is
      * empty for a web server, and may be empty if the file no longer exists.
      */

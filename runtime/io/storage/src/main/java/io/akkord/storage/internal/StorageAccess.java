@@ -10,7 +10,6 @@ import io.akkord.storage.internal.store.Location;
 import io.akkord.storage.internal.store.Store;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 /** The package-private members of {@code io.akkord.storage} that other packages need. */
 public interface StorageAccess {
@@ -30,8 +29,6 @@ public interface StorageAccess {
     Guard guard(Storage storage);
 
     Entry entry(StoredFile file);
-
-    Optional<String> contentType(Storage storage, StoredFile file) throws IOException;
 
     String withoutEnding(String name);
 

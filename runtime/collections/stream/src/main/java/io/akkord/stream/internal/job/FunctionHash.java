@@ -39,7 +39,8 @@ final class FunctionHash {
     private static long hash(@Nullable Object part) throws ReflectiveOperationException {
         return switch (part) {
             case Portable<?> function ->
-                Arrays.hashCode(ApiAccess.INSTANCE.nameOf(function,
+                Arrays.hashCode(ApiAccess.INSTANCE.nameOf(
+                        function,
                         own -> ByteBuffer.allocate(Long.BYTES).putLong(of(own)).array()));
             case Optional<?> optional -> of(optional.orElse(null));
             case List<?> parts ->

@@ -2,9 +2,9 @@ package io.akkord.stream.internal.state;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.internal.StateCodec;
+import io.akkord.api.internal.TaskCodec;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
-import io.akkord.api.internal.TaskCodec;
 import io.akkord.bag.internal.exchange.Keys;
 import io.akkord.stream.value.StreamException;
 import java.util.Arrays;

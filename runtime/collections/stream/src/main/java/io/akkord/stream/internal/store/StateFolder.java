@@ -2,9 +2,9 @@ package io.akkord.stream.internal.store;
 
 import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.Surroundings;
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
-import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.storage.Storage;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.stream.internal.client.Clients;

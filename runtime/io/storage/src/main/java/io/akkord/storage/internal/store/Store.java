@@ -68,9 +68,4 @@ public interface Store {
     default Optional<Instant> lastModified(Entry file) throws IOException {
         return Optional.empty();
     }
-
-    /** The media type that the server declares for a file, with its parameters; empty if it declares none. */
-    default String contentType(Entry file) throws IOException {
-        return "";
-    }
 }

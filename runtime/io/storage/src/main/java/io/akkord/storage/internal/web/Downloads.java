@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,7 +29,6 @@ final class Downloads {
     private static final int MOST_FILES = 10_000;
 
     private final Map<Entry, Path> kept = new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<Entry, String> contentTypes = new HashMap<>();
     private long bytes;
 
     /** A copy that is open, and so stays readable even if it is deleted. */
@@ -48,18 +46,11 @@ final class Downloads {
             try (OutputStream out = DiskReserve.current().guard(Files.newOutputStream(copy))) {
                 size = new DigestInputStream(answer, digest).transferTo(out);
             }
-            return add(
-                    Entry.file(file, size, ALGORITHM + ": " + HexFormat.of().formatHex(digest.digest())),
-                    copy,
-                    answer.header("Content-Type"));
+            return add(Entry.file(file, size, ALGORITHM + ": " + HexFormat.of().formatHex(digest.digest())), copy);
         } catch (IOException e) {
             Files.deleteIfExists(copy);
             throw e;
         }
-    }
-
-    synchronized Optional<String> contentType(Entry file) {
-        return Optional.ofNullable(contentTypes.get(file));
     }
 
     synchronized Optional<Copy> open(Entry file) throws IOException {
@@ -72,20 +63,18 @@ final class Downloads {
         }
     }
 
-    private synchronized Copy add(Entry file, Path copy, String contentType) throws IOException {
+    private synchronized Copy add(Entry file, Path copy) throws IOException {
         remove(file);
         // The newest copy does not count, so that a file of any size is kept.
         while (bytes > MOST_BYTES || kept.size() >= MOST_FILES) {
             remove(kept.keySet().iterator().next());
         }
         kept.put(file, copy);
-        contentTypes.put(file, contentType);
         bytes += file.size();
         return new Copy(file, FileChannel.open(copy));
     }
 
     private void remove(Entry file) throws IOException {
-        contentTypes.remove(file);
         Path copy = kept.remove(file);
         if (copy != null) {
             bytes -= file.size();

@@ -90,18 +90,6 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
     }
 
     @Override
-    public String contentType(Entry file) throws IOException {
-        Optional<String> known = DOWNLOADS.contentType(file);
-        return known.isPresent()
-                ? known.get()
-                : retries.read("requesting", file.location(), () -> {
-                    try (Exchange first = get(file.location(), "bytes=0-0")) {
-                        return first.header("Content-Type");
-                    }
-                });
-    }
-
-    @Override
     public boolean readsOneVersion() {
         return true;
     }
