@@ -38,7 +38,7 @@ record LogSegment(long first, Session session, String loss, List<byte[]> message
         PackedWriter head = new PackedWriter().oneByte(FORMAT).signed(first).sizedText(loss);
         head.sizedText(session.logId()).sizedText(session.clientId());
         head.oneByte(session.broker().ordinal()).signed(session.lastPacket());
-        session.filters().forEach(head::text);
+        session.filters().forEach(head::sizedText);
         List<byte[]> records = new ArrayList<>(List.of(head.toBytes()));
         records.addAll(messages);
         return Frame.of(records);
