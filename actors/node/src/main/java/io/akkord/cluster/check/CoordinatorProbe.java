@@ -82,7 +82,8 @@ public final class CoordinatorProbe {
     private List<CompletableFuture<ProbeResult>> begin(List<HostPort> coordinators) {
         handshake.prepare();
         return coordinators.stream()
-                .map(at -> CompletableFuture.supplyAsync(() -> visit(at), DaemonThreads.executor("akkord-check")))
+                .map(at ->
+                        CompletableFuture.supplyAsync(() -> visit(at), DaemonThreads.virtualExecutor("akkord-check")))
                 .toList();
     }
 

@@ -70,7 +70,7 @@ public final class ClusterClient implements ClusterAccess {
         ActorSystem<?> system = ActorSystems.create(plan);
         try {
             if (!own.isLoopbackAddress() || !visit.wasGreeted()) {
-                DaemonThreads.start("akkord-check", () -> explainSilence(system, visit));
+                DaemonThreads.startVirtual("akkord-check", () -> explainSilence(system, visit));
             }
             ClusterClient client = new ClusterClient(
                     system,

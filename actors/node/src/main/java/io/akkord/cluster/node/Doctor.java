@@ -174,7 +174,7 @@ public final class Doctor {
         try {
             List<CompletableFuture<List<Finding>>> all = visits.stream()
                     .map(visit -> CompletableFuture.supplyAsync(
-                            () -> wayBack(system, visit), DaemonThreads.executor("akkord-check")))
+                            () -> wayBack(system, visit), DaemonThreads.virtualExecutor("akkord-check")))
                     .toList();
             all.forEach(findings -> findings.join().forEach(report));
         } finally {

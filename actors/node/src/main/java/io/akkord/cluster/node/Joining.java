@@ -74,7 +74,7 @@ final class Joining {
         CompletableFuture<Void> refused = JoinRefusal.watch(system, this::coordinators, actors);
         CompletableFuture<?> over = CompletableFuture.anyOf(up, Stages.detach(system.getWhenTerminated()));
         if (plan.joinsOthers()) {
-            DaemonThreads.start("akkord-check", () -> explain(system, over, refused));
+            DaemonThreads.startVirtual("akkord-check", () -> explain(system, over, refused));
         }
         return refused;
     }

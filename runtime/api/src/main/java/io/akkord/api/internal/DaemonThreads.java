@@ -18,4 +18,17 @@ public final class DaemonThreads {
     public static Executor executor(String name) {
         return body -> start(name, body);
     }
+
+    /**
+     * Runs a body that mostly waits on a new virtual thread. Virtual threads share their carriers with the application, whose
+     * computations can delay them without limit, so no lease, heartbeat or task may depend on the body.
+     */
+    public static void startVirtual(String name, Runnable body) {
+        Thread.ofVirtual().name(name).start(body);
+    }
+
+    /** Returns an executor that calls {@link #startVirtual} for each piece of work. */
+    public static Executor virtualExecutor(String name) {
+        return body -> startVirtual(name, body);
+    }
 }

@@ -20,7 +20,8 @@ final class HttpPort implements Closeable {
 
     private final Lines.Keeper keeper;
     private final HttpServer server;
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    private final ExecutorService threads = Executors.newFixedThreadPool(
+            THREADS, Thread.ofVirtual().name("akkord-inbox").factory());
 
     HttpPort(Lines.Keeper keeper, int port) throws IOException {
         this.keeper = keeper;

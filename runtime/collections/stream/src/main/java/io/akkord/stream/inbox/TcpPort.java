@@ -39,7 +39,7 @@ final class TcpPort implements Closeable {
                     Socket sender = server.accept();
                     HeapReserve.retry(() -> {
                         senders.add(sender);
-                        DaemonThreads.start("akkord-inbox-" + sender.getPort(), () -> serve(sender));
+                        DaemonThreads.startVirtual("akkord-inbox-" + sender.getPort(), () -> serve(sender));
                     });
                 } catch (OutOfMemoryError _) {
                     HeapReserve.backOff();

@@ -31,7 +31,8 @@ public record ActionReport(boolean dryRun, List<Entry> entries) {
 
     /** Carries an action out. A graph that refuses it does not stop the others. A dry run does not check the right to act. */
     public static ActionReport of(Operator operator, GraphAction action, List<GraphSummary> graphs, boolean dryRun) {
-        ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
+        ExecutorService threads =
+                Executors.newFixedThreadPool(PARALLELISM, Thread.ofVirtual().factory());
         AtomicBoolean isAway = new AtomicBoolean();
         try {
             List<CompletableFuture<Entry>> entries = graphs.stream()

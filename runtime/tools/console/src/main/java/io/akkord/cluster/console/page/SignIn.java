@@ -91,7 +91,7 @@ final class SignIn {
         ClusterAdmin admin = cluster().admin();
         // The server has few threads, and they must not wait for a cluster that is away.
         CompletableFuture<Optional<Right>> answer = CompletableFuture.supplyAsync(
-                () -> Optional.of(admin.identify(pass)), DaemonThreads.executor("akkord-console"));
+                () -> Optional.of(admin.identify(pass)), DaemonThreads.virtualExecutor("akkord-console"));
         Right right = Results.await(
                         Delays.completeOnTimeout(answer, Optional.empty(), BELIEVED.toSeconds() / 2, TimeUnit.SECONDS))
                 .orElseThrow(() -> new ClusterUnavailableException("no coordinator answers"));

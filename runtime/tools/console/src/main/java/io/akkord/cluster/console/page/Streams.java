@@ -100,7 +100,7 @@ final class Streams implements AutoCloseable {
         });
         listeners++;
         topic.listeners++;
-        DaemonThreads.start("akkord-console", () -> serve(topic, exchange));
+        DaemonThreads.startVirtual("akkord-console", () -> serve(topic, exchange));
     }
 
     private void serve(Topic topic, Exchange exchange) {

@@ -55,7 +55,7 @@ final class StreamSurvey {
     private synchronized CompletableFuture<Void> begin(ClusterSession session) {
         if (running.isDone()) {
             running = CompletableFuture.runAsync(
-                            () -> latest = survey(session), DaemonThreads.executor("akkord-stream-metrics"))
+                            () -> latest = survey(session), DaemonThreads.virtualExecutor("akkord-stream-metrics"))
                     .exceptionally(failure -> {
                         LOG.warn("The metrics of streams are left out: {}", failure.getMessage());
                         latest = Map.of();
