@@ -190,7 +190,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- All jars in one folder: class data sharing needs jars, not class folders. -->
+          <!-- All jars in one folder: the AOT cache needs jars, not class folders. -->
           <execution>
             <id>lib</id>
             <phase>package</phase>

@@ -145,7 +145,7 @@ class LauncherTest {
     @Test
     void onlyShortCommandsDoWithoutFullCompilation() throws Exception {
         built();
-        assertThat(run("list").out()).contains("-XX:TieredStopAtLevel=1").contains("-XX:SharedArchiveFile=");
+        assertThat(run("list").out()).contains("-XX:TieredStopAtLevel=1").contains("-XX:AOTCache=");
         for (String command : List.of("node", "demo", "run", "bench", "submit")) {
             assertThat(run("--verbose", command).out()).doesNotContain("TieredStopAtLevel");
         }
@@ -215,6 +215,13 @@ class LauncherTest {
     }
 
     @Test
+    void ownOptionsForClassDataSharingReplaceTheCache() throws Exception {
+        built();
+        environment.put("AKKORD_JAVA_OPTS", "-Xshare:off");
+        assertThat(run("list").out()).contains(" -Xshare:off ").doesNotContain("AOTCache");
+    }
+
+    @Test
     void aMissingOrOldJavaIsNamed() throws Exception {
         built();
         environment.put("JAVA_HOME", directory.resolve("nowhere").toString());
@@ -245,10 +252,10 @@ class LauncherTest {
                         + tool("mkdir") + " \"$@\"");
         assertRefused("mkdir: Read-only file system. Make it writable");
         built();
-        assertThat(run("list").out()).contains("-XX:SharedArchiveFile=");
-        Files.delete(root.resolve(TARGET + "/akkord-25.0.3.jsa"));
+        assertThat(run("list").out()).contains("-XX:AOTCache=");
+        Files.delete(root.resolve(TARGET + "/akkord-25.0.3.aot"));
         CommandRun without = run("list");
-        assertThat(without.out()).contains("io.akkord.cluster.cli.Main list").doesNotContain("SharedArchiveFile");
+        assertThat(without.out()).contains("io.akkord.cluster.cli.Main list").doesNotContain("AOTCache");
         assertThat(without.err()).isEmpty();
     }
 
@@ -281,7 +288,7 @@ class LauncherTest {
 
         assertThat(run.out())
                 .contains("-cp " + lib.resolve("akkord-samples-1.jar") + ":" + lib.resolve("akkord-second.jar"))
-                .contains("-XX:SharedArchiveFile=" + directory.resolve("home/.cache/akkord"));
+                .contains("-XX:AOTCache=" + directory.resolve("home/.cache/akkord"));
         assertThat(lib.toFile().list())
                 .containsExactlyInAnyOrder("akkord-samples-1.jar", "akkord-second.jar", "classpath.txt");
         assertThat(start(link, "simulate", "mutants").err()).isEmpty();
@@ -295,7 +302,7 @@ class LauncherTest {
         FileTime time = Files.getLastModifiedTime(jar);
         Files.setLastModifiedTime(Files.writeString(jar, "JAR"), time);
 
-        assertThat(run("list").out()).contains("-XX:SharedArchiveFile=").isNotEqualTo(before);
+        assertThat(run("list").out()).contains("-XX:AOTCache=").isNotEqualTo(before);
     }
 
     @Test
@@ -357,7 +364,7 @@ class LauncherTest {
 
     private void assertStartsWithoutArchive() throws Exception {
         CommandRun run = run("list");
-        assertThat(run.out()).contains("io.akkord.cluster.cli.Main list").doesNotContain("SharedArchiveFile");
+        assertThat(run.out()).contains("io.akkord.cluster.cli.Main list").doesNotContain("AOTCache");
         assertThat(run.err()).isEmpty();
     }
 
@@ -393,7 +400,7 @@ class LauncherTest {
         age(Files.writeString(samples.resolve("akkord-samples-1.jar"), "jar"), 10);
         Files.writeString(target.resolve("classpath.txt"), "./akkord-second.jar");
         Files.writeString(samples.resolve("classpath.txt"), "./first.jar:./akkord-second.jar");
-        Files.writeString(target.resolve("akkord-25.0.3.jsa"), "archive");
+        Files.writeString(target.resolve("akkord-25.0.3.aot"), "archive");
     }
 
     /** A tree as the archive has it; its script is the one that is run from then on. */
@@ -425,7 +432,7 @@ class LauncherTest {
         Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
         script(
                 jdk.resolve("bin/java"),
-                "for a in \"$@\"; do case $a in -XX:ArchiveClassesAtExit=*) echo x >\"${a#*=}\";;"
+                "for a in \"$@\"; do case $a in -XX:AOTCacheOutput=*) echo x >\"${a#*=}\";;"
                         + " */duckdb_jdbc-1.[0-9]*) echo jar >\"$a/duckdb_jdbc-1.jar\"; echo whole >\"$a/libduckdb\";;"
                         + " esac; done; echo \"$*\"");
         return jdk;

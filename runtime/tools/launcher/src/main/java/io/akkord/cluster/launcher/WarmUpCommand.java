@@ -20,7 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 
-/** Touches the classes that every start needs; the launcher archives them, which halves the time of later starts. */
+/** Touches the classes that every start needs; the launcher puts them into its AOT cache, which shortens later starts. */
 @Command(
         name = "warm-up",
         hidden = true,

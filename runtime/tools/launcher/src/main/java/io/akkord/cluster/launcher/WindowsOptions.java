@@ -98,7 +98,6 @@ public final class WindowsOptions {
 
     private static List<String> tuning(String command) {
         List<String> options = new ArrayList<>(List.of(
-                "-Xshare:auto",
                 "-Xlog:disable",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow"));

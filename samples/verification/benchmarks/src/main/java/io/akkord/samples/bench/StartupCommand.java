@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
         name = "startup",
         description = {
             "Measures the time from process start to the first result.",
-            "A program with one task is started alternately by the akkord script, which uses a class data sharing"
-                    + " archive, and by plain java -cp. Each run has its own directory and journal."
+            "A program with one task is started alternately by the akkord script, which uses an AOT"
+ + " cache, and by plain java -cp. Each run has its own directory and journal."
         })
 public final class StartupCommand implements Callable<Integer> {
 

@@ -58,18 +58,18 @@ public record JvmFlags(List<String> flags) {
     }
 
     /**
-     * With what every node gets: shared class data if there is an archive, large pages where the system has them, which
+     * With what every node gets: the launcher's AOT cache if there is one, large pages where the system has them, which
      * are touched first in less time, and no warnings on standard output.
      */
     List<String> complete() {
-        List<String> all = new ArrayList<>(List.of("-Xshare:auto", "-Xlog:disable"));
+        List<String> all = new ArrayList<>(List.of("-Xlog:disable"));
         if (OperatingSystem.hasHugePages()) {
             all.add("-XX:+UseTransparentHugePages");
         }
         all.addAll(RestrictedAccess.options());
-        String archive = System.getenv("AKKORD_CDS");
+        String archive = System.getenv("AKKORD_AOT_CACHE");
         if (archive != null && Files.isReadable(Path.of(archive))) {
-            all.add("-XX:SharedArchiveFile=" + archive);
+            all.add("-XX:AOTCache=" + archive);
         }
         all.addAll(flags);
         return all;

@@ -38,8 +38,8 @@ record Build(Launcher launcher, Path directory) {
         ProcessBuilder command = launcher.command(new JvmFlags(List.of()), arguments)
                 .directory(Files.createDirectories(directory).toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()));
-        // Each build has its own class archive, and a benchmark does not log as a node does.
-        command.environment().remove("AKKORD_CDS");
+        // Each build has its own AOT cache, and a benchmark does not log as a node does.
+        command.environment().remove("AKKORD_AOT_CACHE");
         command.environment().remove("AKKORD_LOG");
         Process process = command.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
