@@ -1,7 +1,6 @@
 package io.akkord.api;
 
 import io.akkord.api.internal.TaskLocals;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies one {@linkplain Task#effect() effect} to external systems. The token is the same in every attempt of a
@@ -25,13 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record EffectToken(String graph, int task) {
 
-    private static final ThreadLocal<@Nullable EffectToken> CURRENT = TaskLocals.register(new ThreadLocal<>());
-
-    /** Restores the thread's previous token when it is closed. */
-    public interface Binding extends AutoCloseable {
-        @Override
-        void close();
-    }
+    private static final ScopedValue<EffectToken> CURRENT = TaskLocals.newScopedValue();
 
     /**
      * Returns the token of the effect that the calling thread is running. Threads that the effect starts do not inherit
@@ -40,7 +33,7 @@ public record EffectToken(String graph, int task) {
      * @throws IllegalStateException if the calling thread is not running an effect
      */
     public static EffectToken current() {
-        EffectToken token = CURRENT.get();
+        EffectToken token = TaskLocals.valueOf(CURRENT);
         if (token == null) {
             throw new IllegalStateException(
                     "this thread is not running an effect; mark the task with effect(), and read the token"
@@ -50,13 +43,11 @@ public record EffectToken(String graph, int task) {
     }
 
     /**
-     * Binds this token to the calling thread until the binding is closed, so that a unit test can call a step
+     * Returns a carrier that makes this token current for the calls that it runs, so that a unit test can call a step
      * without a session.
      */
-    public Binding bind() {
-        EffectToken before = CURRENT.get();
-        CURRENT.set(this);
-        return () -> CURRENT.set(before);
+    public ScopedValue.Carrier bind() {
+        return ScopedValue.where(CURRENT, this);
     }
 
     /**

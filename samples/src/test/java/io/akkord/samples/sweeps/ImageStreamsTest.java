@@ -40,9 +40,11 @@ class ImageStreamsTest {
     void loadTheModel() throws IOException {
         network = Path.of(Colours.saveIn(folder.toString()));
         Files.write(network, Colours.network(folder.getFileName().toString()));
-        try (Provisions client = new Provisions(folder, new Provisions.Limits(1 << 20, 1, List.of("*")), bytes -> {});
-                WorkerEnvironment.Binding bound = new WorkerEnvironment(client).bind()) {
-            model = Colours.load(network.toString());
+        try (Provisions client = new Provisions(folder, new Provisions.Limits(1 << 20, 1, List.of("*")), bytes -> {})) {
+            new WorkerEnvironment(client).bind().call(() -> {
+                model = Colours.load(network.toString());
+                return null;
+            });
         }
     }
 

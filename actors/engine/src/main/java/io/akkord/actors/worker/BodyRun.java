@@ -1,6 +1,5 @@
 package io.akkord.actors.worker;
 
-import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.core.worker.slots.Bundle;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.Outcome;
@@ -10,7 +9,6 @@ import io.akkord.execution.call.Suspension;
 import io.akkord.execution.call.ThreadSuspension;
 import io.akkord.execution.clock.AwakeClock;
 import io.akkord.execution.executing.ExecutingFile;
-import io.akkord.execution.log.TaskOutput;
 import io.akkord.execution.result.ResultSnapshot;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.SlotExecutor;
@@ -78,14 +76,16 @@ public final class BodyRun extends TaskRun implements TaskCarrier {
 
     @Override
     protected @Nullable Object run() throws Throwable {
-        try (WorkerEnvironment.Binding given = execution.bind(host.environment());
-                WorkerEnvironment.Binding described = new SlotTask(this).bind();
-                TaskOutput.Binding output = host.monitor().watch(this)) {
-            if (isFresh()) {
-                runTasks();
-            } else {
-                runStep();
-            }
+        ScopedValue.Carrier described = new SlotTask(this).bind();
+        ScopedValue.Carrier output = host.monitor().watch(this);
+        return execution.within(host.environment(), () -> described.call(() -> output.call(this::runBound)));
+    }
+
+    private @Nullable Object runBound() throws Throwable {
+        if (isFresh()) {
+            runTasks();
+        } else {
+            runStep();
         }
         return null;
     }

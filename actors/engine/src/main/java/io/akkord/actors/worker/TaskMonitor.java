@@ -38,7 +38,7 @@ public final class TaskMonitor {
     }
 
     /** Keeps what this thread prints while it works for a run. */
-    TaskOutput.Binding watch(BodyRun run) {
+    ScopedValue.Carrier watch(BodyRun run) {
         return TaskOutput.copyTo((bytes, from, length) -> {
             if (!run.isFresh() && !run.isReported()) {
                 logs.write(source(run.row()), run.row().failures() + 1, ByteBuffer.wrap(bytes, from, length));

@@ -2,7 +2,6 @@ package io.akkord.api.internal;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Says which query a graph belongs to, so that tools can show the graphs of one query together. It is no part of a graph's content.
@@ -12,22 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param text the SQL text, without secrets
  */
 public record QueryLabel(String id, String step, String text) {
-    private static final ThreadLocal<@Nullable QueryLabel> CURRENT = TaskLocals.register(new ThreadLocal<>());
+    private static final ScopedValue<QueryLabel> CURRENT = TaskLocals.newScopedValue();
 
     /** The label for a graph that this thread submits now. */
     public static Optional<QueryLabel> current() {
-        return Optional.ofNullable(CURRENT.get());
+        return Optional.ofNullable(TaskLocals.valueOf(CURRENT));
     }
 
     /** Gives this label to the graphs that the work submits in this thread. */
     public <T> T during(Supplier<T> work) {
-        QueryLabel before = CURRENT.get();
-        CURRENT.set(this);
-        try {
-            return work.get();
-        } finally {
-            CURRENT.set(before);
-        }
+        return ScopedValue.where(CURRENT, this).call(work::get);
     }
 
     public QueryLabel abbreviated(int length) {

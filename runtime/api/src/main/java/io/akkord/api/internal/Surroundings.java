@@ -21,17 +21,18 @@ public abstract class Surroundings {
         T run() throws E;
     }
 
-    private static final ThreadLocal<@Nullable Surroundings> BOUND = new ThreadLocal<>();
+    private static final ScopedValue<Surroundings> BOUND = ScopedValue.newInstance();
 
     protected Surroundings() {}
 
     /** Returns null in production. */
     public static @Nullable Surroundings ofThisThread() {
-        return BOUND.get();
+        return TaskLocals.valueOf(BOUND);
     }
 
-    protected static void bind(@Nullable Surroundings surroundings) {
-        BOUND.set(surroundings);
+    /** Returns a carrier that binds these surroundings for the calls that it runs. */
+    protected final ScopedValue.Carrier bind() {
+        return ScopedValue.where(BOUND, this);
     }
 
     /** Lets other work run until the stage is done or the limit has passed, and returns whether it is done. */
@@ -56,19 +57,19 @@ public abstract class Surroundings {
 
     /** Returns a value for a unique name. Names affect the order and placement of work, so a sweep draws the same ones in each run. */
     public static UUID uniqueId() {
-        Surroundings bound = BOUND.get();
+        Surroundings bound = TaskLocals.valueOf(BOUND);
         return bound == null ? UUID.randomUUID() : bound.nextUUID();
     }
 
     /** Returns the time for a name that sorts by it, which is virtual in a sweep. */
     public static long timestamp() {
-        Surroundings bound = BOUND.get();
+        Surroundings bound = TaskLocals.valueOf(BOUND);
         return bound == null ? System.currentTimeMillis() : bound.millisForNames();
     }
 
     /** Announces a call that the current method is about to make through its session. */
     public static void call() {
-        Surroundings bound = BOUND.get();
+        Surroundings bound = TaskLocals.valueOf(BOUND);
         if (bound != null) {
             bound.beforeCall();
         }
@@ -76,7 +77,7 @@ public abstract class Surroundings {
 
     /** Sleeps by the clock of the current thread's session. */
     public static void sleep(Duration time) throws InterruptedException {
-        Surroundings bound = BOUND.get();
+        Surroundings bound = TaskLocals.valueOf(BOUND);
         if (bound == null) {
             TimeUnit.NANOSECONDS.sleep(TimeUnit.NANOSECONDS.convert(time));
         } else {
@@ -92,7 +93,7 @@ public abstract class Surroundings {
      */
     public static <T extends @Nullable Object, E extends Exception> T read(
             String resource, Supplier<String> action, Access<T, E> access) throws IOException, E {
-        Surroundings bound = BOUND.get();
+        Surroundings bound = TaskLocals.valueOf(BOUND);
         if (bound != null) {
             bound.before(resource, action.get(), false);
         }
@@ -102,7 +103,7 @@ public abstract class Surroundings {
     /** Like {@link #read}, for one atomic change that others can see. */
     public static <T extends @Nullable Object, E extends Exception> T write(
             String resource, Supplier<String> action, Access<T, E> access) throws IOException, E {
-        Surroundings bound = BOUND.get();
+        Surroundings bound = TaskLocals.valueOf(BOUND);
         if (bound == null) {
             return access.run();
         }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * shuffle user records. Codecs are thread-safe.
  */
 public abstract class TaskCodec {
-    private static final ThreadLocal<@Nullable TaskCodec> BOUND = TaskLocals.register(new ThreadLocal<>());
+    private static final ScopedValue<TaskCodec> BOUND = TaskLocals.newScopedValue();
 
     /** Creates a codec for a runtime implementation. */
     protected TaskCodec() {}
@@ -21,7 +21,7 @@ public abstract class TaskCodec {
      * @throws IllegalStateException if the thread is not running an operation of one of Akkord's collections
      */
     public static TaskCodec current() {
-        TaskCodec codec = BOUND.get();
+        TaskCodec codec = TaskLocals.valueOf(BOUND);
         if (codec == null) {
             throw new IllegalStateException(
                     "this thread is not running an operation of a collection; use the codec in the thread"
@@ -30,11 +30,14 @@ public abstract class TaskCodec {
         return codec;
     }
 
-    /** Binds a codec to the calling thread and returns the previous codec, which may be null. */
-    protected static @Nullable TaskCodec bind(@Nullable TaskCodec codec) {
-        TaskCodec before = BOUND.get();
-        BOUND.set(codec);
-        return before;
+    /** Returns a carrier that makes a codec, or none, current for the calls that it runs. */
+    public static ScopedValue.Carrier bind(@Nullable TaskCodec codec) {
+        return ScopedValue.where(BOUND, codec);
+    }
+
+    /** Returns null unless the calling thread is running an operation of a collection. */
+    public static @Nullable TaskCodec ofThisThread() {
+        return TaskLocals.valueOf(BOUND);
     }
 
     /**

@@ -7,22 +7,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The resources of a worker as the runtime and the collections see them. Users get a part of them as
  * {@link io.akkord.api.TaskEnvironment}. This class is thread-safe.
  */
 public final class WorkerEnvironment {
-    private static final ThreadLocal<@Nullable Bound> BOUND = new ThreadLocal<>();
+    private static final ScopedValue<Bound> BOUND = ScopedValue.newInstance();
 
     private record Bound(WorkerEnvironment environment, Holds holds) {}
-
-    /** Restores the thread's previous environment when it is closed. */
-    public interface Binding extends AutoCloseable {
-        @Override
-        void close();
-    }
 
     private static final class OfProcess {
         static final WorkerEnvironment ENVIRONMENT = new WorkerEnvironment(Provisions.ofThisProcess());
@@ -48,15 +41,15 @@ public final class WorkerEnvironment {
      * memory, and access to all files.
      */
     public static WorkerEnvironment current() {
-        Bound bound = BOUND.get();
+        Bound bound = TaskLocals.valueOf(BOUND);
         return bound == null ? OfProcess.ENVIRONMENT : bound.environment();
     }
 
     /**
-     * Makes this environment current in the calling thread until the binding is closed. Use this method in threads that
+     * Returns a carrier that makes this environment current for the calls that it runs. Use this method in threads that
      * a task starts.
      */
-    public Binding bind() {
+    public ScopedValue.Carrier bind() {
         return bind(new Holds());
     }
 
@@ -64,15 +57,13 @@ public final class WorkerEnvironment {
      * Binds this environment like {@link #bind()}, and tracks the blobs that the thread creates or receives in
      * {@code holds}.
      */
-    public Binding bind(Holds holds) {
-        Bound before = BOUND.get();
-        BOUND.set(new Bound(this, holds));
-        return () -> BOUND.set(before);
+    public ScopedValue.Carrier bind(Holds holds) {
+        return ScopedValue.where(BOUND, new Bound(this, holds));
     }
 
     /** Returns the blob references of the calling thread. */
     public static Holds holds() {
-        Bound bound = BOUND.get();
+        Bound bound = TaskLocals.valueOf(BOUND);
         return bound == null ? new Holds() : bound.holds();
     }
 

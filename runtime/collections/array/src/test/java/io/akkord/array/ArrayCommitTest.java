@@ -96,14 +96,12 @@ class ArrayCommitTest extends Surroundings {
     /** Returns whether the commit has succeeded. A negative point disturbs nothing, but still skips all pauses. */
     private boolean run(Runnable commit, int point) {
         pointsLeft = point;
-        bind(this);
+
         try {
-            commit.run();
+            bind().run(commit);
             return true;
         } catch (Killed | UncheckedIOException e) {
             return false;
-        } finally {
-            bind(null);
         }
     }
 

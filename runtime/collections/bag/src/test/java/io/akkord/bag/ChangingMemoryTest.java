@@ -110,11 +110,12 @@ class ChangingMemoryTest extends InlineBags {
     /** Returns text, because {@code equals} ignores the order within sets and maps. */
     private String partitions(Function<Bag<Integer>, Bag<?>> operation, Neighbour neighbour, int memory) {
         Bag<?> result = operation.apply(bags.of(NUMBERS, 2).map(n -> neighbour.moveAt(n)));
-        try (Provisions worker = new Provisions(folder, new Provisions.Limits(memory, 1, List.of()), bytes -> {});
-                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
-            return session.compute(
-                            result.map(record -> neighbour.moveAt(record)).partitions())
-                    .toString();
+        try (Provisions worker = new Provisions(folder, new Provisions.Limits(memory, 1, List.of()), bytes -> {})) {
+            return new WorkerEnvironment(worker)
+                    .bind()
+                    .call(() -> session.compute(result.map(record -> neighbour.moveAt(record))
+                                    .partitions())
+                            .toString());
         }
     }
 

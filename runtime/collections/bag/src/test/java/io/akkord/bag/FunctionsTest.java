@@ -93,12 +93,13 @@ class FunctionsTest extends InlineBags {
         Bag<String> texts = bags.of(List.of(1))
                 .mapPartitions(seed -> new Random(1).longs(50_000).mapToObj(Long::toString))
                 .map(text -> ++made[0] == 50_000 ? fail(text) : text);
-        try (Provisions worker = new Provisions(folder, limits, bytes -> {});
-                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
-            assertThat(failureOf(texts.distinct())).isInstanceOf(IOException.class);
+        try (Provisions worker = new Provisions(folder, limits, bytes -> {})) {
+            new WorkerEnvironment(worker).bind().run(() -> {
+                assertThat(failureOf(texts.distinct())).isInstanceOf(IOException.class);
 
-            assertThat(worker.spilledBytes()).isGreaterThan(500_000);
-            assertThat(worker.scratch()).isDirectoryNotContaining("glob:**.blob");
+                assertThat(worker.spilledBytes()).isGreaterThan(500_000);
+                assertThat(worker.scratch()).isDirectoryNotContaining("glob:**.blob");
+            });
         }
     }
 
@@ -157,16 +158,18 @@ class FunctionsTest extends InlineBags {
         Bag<String> texts = bags.of(List.of(1))
                 .mapPartitions(seed -> new Random(1).longs(20_000, 0, 15_000).mapToObj(Long::toString))
                 .distinct();
-        try (Provisions worker = new Provisions(folder, new Provisions.Limits(24 << 20, 1, List.of()), bytes -> {});
-                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
-            List<String> alone = texts.toList();
-            assertThat(worker.spilledBytes()).isZero();
+        try (Provisions worker = new Provisions(folder, new Provisions.Limits(24 << 20, 1, List.of()), bytes -> {})) {
+            new WorkerEnvironment(worker).bind().call(() -> {
+                List<String> alone = texts.toList();
+                assertThat(worker.spilledBytes()).isZero();
 
-            try (MemoryBudget.Claim training =
-                    MemoryBudget.of(WorkerEnvironment.current()).reserve(24 << 20)) {
-                assertThat(texts.toList()).isEqualTo(alone);
-            }
-            assertThat(worker.spilledBytes()).isPositive();
+                try (MemoryBudget.Claim training =
+                        MemoryBudget.of(WorkerEnvironment.current()).reserve(24 << 20)) {
+                    assertThat(texts.toList()).isEqualTo(alone);
+                }
+                assertThat(worker.spilledBytes()).isPositive();
+                return null;
+            });
         }
     }
 }

@@ -48,9 +48,8 @@ class AllowedFilesTest {
     }
 
     private void onWorker(List<String> allowed, Runnable task) {
-        try (Provisions worker = new Provisions(folder, new Provisions.Limits(1 << 20, 1, allowed), bytes -> {});
-                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
-            task.run();
+        try (Provisions worker = new Provisions(folder, new Provisions.Limits(1 << 20, 1, allowed), bytes -> {})) {
+            new WorkerEnvironment(worker).bind().run(() -> task.run());
         }
     }
 }

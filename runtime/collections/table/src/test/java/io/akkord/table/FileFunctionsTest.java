@@ -87,16 +87,19 @@ class FileFunctionsTest extends WithTables {
     void aFunctionReachesOnlyTheAllowedFolders(String function) throws Exception {
         Provisions.Limits limits =
                 new Provisions.Limits(32 << 20, 1, List.of(folder.resolve("sub").toString()));
-        try (Provisions worker = new Provisions(folder, limits, bytes -> {});
-                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
-            TableSource source = FileReferences.resolve(
-                            "from " + function + "('sub/../' || '*.parquet')", folder.toString(), List.of())
-                    .tables()
-                    .get(0)
-                    .source();
+        try (Provisions worker = new Provisions(folder, limits, bytes -> {})) {
+            new WorkerEnvironment(worker).bind().call(() -> {
+                TableSource source = FileReferences.resolve(
+                                "from " + function + "('sub/../' || '*.parquet')", folder.toString(), List.of())
+                        .tables()
+                        .get(0)
+                        .source();
 
-            assertThatThrownBy(() -> ((ConfiguredSource.Configurable) source).listWith(GivenOptions.none(), 1 << 20))
-                    .hasMessageContaining("akkord.files.allow");
+                assertThatThrownBy(
+                                () -> ((ConfiguredSource.Configurable) source).listWith(GivenOptions.none(), 1 << 20))
+                        .hasMessageContaining("akkord.files.allow");
+                return null;
+            });
         }
     }
 }

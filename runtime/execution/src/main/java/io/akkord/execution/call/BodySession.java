@@ -85,10 +85,12 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
 
     /** Runs the body with this as its session, where its calls are answered in the same thread. */
     public @Nullable Object run(Code body) throws Throwable {
-        try (CurrentSession bound = CurrentSession.bind(() -> this)) {
-            Object result = body.run();
-            requireMayReturn();
-            return result;
+        try {
+            return CurrentSession.bind(() -> this).call(() -> {
+                Object result = body.run();
+                requireMayReturn();
+                return result;
+            });
         } catch (TaskFailedException thrown) {
             throw caller.failure(thrown);
         } finally {

@@ -165,21 +165,22 @@ final class DirectGraph implements AutoCloseable {
     /** Runs in a slot. */
     private DirectResults.Kept call(DirectTask task, WorkerEnvironment environment, boolean isAmongFirst)
             throws Exception {
-        try (Holds holds = new Holds();
-                WorkerEnvironment.Binding bound = environment.bind(holds)) {
-            Object value = task.call();
-            if (task.task.kind() == Task.Kind.GROW
-                    || (isAmongFirst && holds.files().isEmpty())) {
-                // Returned tasks may have blobs among their literals.
-                holds.abandon();
-                return DirectResults.plain(value);
-            }
-            DirectResults.Kept kept = results.store(value);
-            stored.add(kept);
-            if (isClosed) {
-                close();
-            }
-            return kept;
+        try (Holds holds = new Holds()) {
+            return environment.bind(holds).call(() -> {
+                Object value = task.call();
+                if (task.task.kind() == Task.Kind.GROW
+                        || (isAmongFirst && holds.files().isEmpty())) {
+                    // Returned tasks may have blobs among their literals.
+                    holds.abandon();
+                    return DirectResults.plain(value);
+                }
+                DirectResults.Kept kept = results.store(value);
+                stored.add(kept);
+                if (isClosed) {
+                    close();
+                }
+                return kept;
+            });
         }
     }
 

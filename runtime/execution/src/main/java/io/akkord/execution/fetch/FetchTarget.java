@@ -19,9 +19,7 @@ public record FetchTarget(
     /** The same intake, whose blobs go to the worker's scratch folder and into these holds. */
     <T> Intake<T> into(Holds holds, Intake<T> intake) {
         return (body, length) -> {
-            try (WorkerEnvironment.Binding bound = environment.bind(holds)) {
-                return intake.take(body, length);
-            }
+            return environment.bind(holds).call(() -> intake.take(body, length));
         };
     }
 }

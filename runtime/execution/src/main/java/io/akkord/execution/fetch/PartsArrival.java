@@ -2,7 +2,6 @@ package io.akkord.execution.fetch;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
-import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Holds;
 import io.akkord.execution.fetch.TransferListener.Way;
 import io.akkord.execution.log.LogFields;
@@ -61,13 +60,13 @@ public final class PartsArrival {
     }
 
     public List<ReceivedPart> readStored(int position) {
-        try (WorkerEnvironment.Binding bound = target.environment().bind(holds)) {
+        return target.environment().bind(holds).call(() -> {
             ValueCodec codec = target.codec();
             List<EncodedSource> found = new StoredResults(target.checkpoints())
                     .parts(new GraphId(graph), tasks[position], parts[position])
                     .orElseThrow(() -> new AkkordException("the checkpoint store has no intact file for it"));
             return found.stream().map(part -> part.receive(codec)).toList();
-        }
+        });
     }
 
     /**

@@ -1,28 +1,22 @@
 package io.akkord.execution.log;
 
+import io.akkord.api.internal.TaskLocals;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 
 /** Copies what threads of tasks write to standard output and standard error, which includes the console appenders of loggers. */
 public final class TaskOutput extends OutputStream {
     /** The encoding of the bytes that a sink gets. */
     public static final Charset CHARSET = charset();
 
-    private static final ThreadLocal<@Nullable Sink> SINK = new ThreadLocal<>();
+    private static final ScopedValue<Sink> SINK = ScopedValue.newInstance();
     private static final AtomicBoolean CAPTURED = new AtomicBoolean();
 
     /** Takes the output of a thread. */
     public interface Sink {
         void write(byte[] bytes, int from, int length);
-    }
-
-    /** Ends the copying when it is closed. */
-    public interface Binding extends AutoCloseable {
-        @Override
-        void close();
     }
 
     private final PrintStream original;
@@ -49,10 +43,9 @@ public final class TaskOutput extends OutputStream {
         return new PrintStream(new TaskOutput(original), true, CHARSET);
     }
 
-    /** Gives a sink what this thread writes from now on. */
-    public static Binding copyTo(Sink sink) {
-        SINK.set(sink);
-        return SINK::remove;
+    /** Returns a carrier that gives a sink what its calls write. */
+    public static ScopedValue.Carrier copyTo(Sink sink) {
+        return ScopedValue.where(SINK, sink);
     }
 
     @Override
@@ -63,7 +56,7 @@ public final class TaskOutput extends OutputStream {
     @Override
     public void write(byte[] bytes, int from, int length) {
         original.write(bytes, from, length);
-        Sink sink = SINK.get();
+        Sink sink = TaskLocals.valueOf(SINK);
         if (sink != null) {
             sink.write(bytes, from, length);
         }

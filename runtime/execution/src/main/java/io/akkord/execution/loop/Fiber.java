@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** User code that runs outside of the loop's lock, and lets the loop continue whenever it waits. */
 public abstract sealed class Fiber permits CallerFiber, ThreadFiber {
-    private static final ThreadLocal<@Nullable Fiber> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<Fiber> CURRENT = ScopedValue.newInstance();
 
     final LoopProcess process;
     final EventLoop loop;
@@ -25,7 +25,7 @@ public abstract sealed class Fiber permits CallerFiber, ThreadFiber {
     }
 
     static @Nullable Fiber current() {
-        return CURRENT.get();
+        return TaskLocals.valueOf(CURRENT);
     }
 
     /** Returns where the fiber is running, or nothing while it waits. The caller holds the loop's lock. */
@@ -87,15 +87,12 @@ public abstract sealed class Fiber permits CallerFiber, ThreadFiber {
 
     /** Called under the lock, which it releases while the body runs. */
     final void runBody() {
-        Fiber outer = CURRENT.get();
-        CURRENT.set(this);
         enter();
         loop.lock.unlock();
         try {
-            TaskLocals.hiddenFrom(() -> process.run(body));
+            ScopedValue.where(CURRENT, this).run(() -> TaskLocals.hiddenFrom(() -> process.run(body)));
         } finally {
             loop.lock.lock();
-            CURRENT.set(outer);
             thread = null;
             loop.running.remove(this);
             loop.changed.signalAll();

@@ -127,14 +127,11 @@ public final class LoopProcess extends Surroundings implements Timers {
         if (!isAlive()) {
             return;
         }
-        Surroundings outer = ofThisThread();
-        bind(this);
+
         try {
-            action.run();
+            bind().run(action);
         } catch (ProcessKilled killed) {
             // The rest of the action is lost, as in a crash.
-        } finally {
-            bind(outer);
         }
     }
 

@@ -40,12 +40,7 @@ final class LibraryCodec extends TaskCodec implements StateCodec {
     /** Calls an operation with this as the current codec. */
     @Nullable
     Object invoke(MethodHandle operation, @Nullable Object[] arguments) throws Throwable {
-        TaskCodec before = bind(this);
-        try {
-            return (Object) operation.invokeExact(arguments);
-        } finally {
-            bind(before);
-        }
+        return bind(this).call(() -> (Object) operation.invokeExact(arguments));
     }
 
     @Override

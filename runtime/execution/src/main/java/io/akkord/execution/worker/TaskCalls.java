@@ -1,6 +1,5 @@
 package io.akkord.execution.worker;
 
-import io.akkord.api.EffectToken;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.internal.RescheduleException;
 import io.akkord.api.internal.memory.OutOfMemory;
@@ -194,9 +193,7 @@ final class TaskCalls {
     }
 
     private static @Nullable Object runEffect(TaskRow task, TaskBody body, @Nullable Object[] inputs) throws Throwable {
-        try (EffectToken.Binding bound = task.effectToken().bind()) {
-            return body.run(task.literals(), inputs);
-        }
+        return task.effectToken().bind().call(() -> body.run(task.literals(), inputs));
     }
 
     private Supplier<@Nullable Object> answer(TaskRow task, ToWorker.Answer answer) throws InputGoneException {

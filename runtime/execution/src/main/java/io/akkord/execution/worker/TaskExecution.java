@@ -43,20 +43,15 @@ public final class TaskExecution {
         this.results = worker.results().discardingIf(this::isOutdated);
     }
 
-    /** Gives this thread the session and the environment that {@link #compute} needs, until the binding is closed. */
-    public WorkerEnvironment.Binding bind(WorkerEnvironment environment) {
-        CurrentSession session = CurrentSession.bind(calls::session);
-        CommitBarrier barrier =
+    /** Runs work with the session and the environment that {@link #compute} needs. */
+    public <T extends @Nullable Object> T within(
+            WorkerEnvironment environment, ScopedValue.CallableOp<T, Throwable> work) throws Throwable {
+        ScopedValue.Carrier session = CurrentSession.bind(calls::session);
+        ScopedValue.Carrier barrier =
                 CommitBarrier.bind(() -> worker.awaitCommit(carrier.row().graphId()));
-        WorkerEnvironment.Binding given = environment.bind(blobs);
-        OutageWaits before = OutageWaits.ofThisThread();
-        OutageWaits.bind(new FileServerWaits(worker, carrier));
-        return () -> {
-            OutageWaits.bind(before);
-            given.close();
-            barrier.close();
-            session.close();
-        };
+        ScopedValue.Carrier waits = OutageWaits.bind(new FileServerWaits(worker, carrier));
+        return session.call(() ->
+                barrier.call(() -> waits.call(() -> environment.bind(blobs).call(work))));
     }
 
     /** Prepares for the carrier's next task. */

@@ -27,11 +27,11 @@ class TaskLogsTest {
     void onlyWhatTheThreadOfATaskPrintsIsKeptAndEverythingArrives() {
         ByteArrayOutputStream console = new ByteArrayOutputStream();
         PrintStream out = TaskOutput.copying(new PrintStream(console, true, TaskOutput.CHARSET));
-        try (TaskOutput.Binding bound = TaskOutput.copyTo(
-                (bytes, from, length) -> logs.write(task(0), 1, ByteBuffer.wrap(bytes, from, length)))) {
-            out.print("a");
-            out.print("b\r\nc");
-        }
+        TaskOutput.copyTo((bytes, from, length) -> logs.write(task(0), 1, ByteBuffer.wrap(bytes, from, length)))
+                .run(() -> {
+                    out.print("a");
+                    out.print("b\r\nc");
+                });
         out.print("d");
         logs.writeLines(task(0), 1, "failed");
         assertThat(lines(1, 0)).containsExactly("ab", "c", "failed");

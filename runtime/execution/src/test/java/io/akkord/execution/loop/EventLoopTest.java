@@ -195,10 +195,10 @@ class EventLoopTest {
             assertThatThrownBy(EffectToken::current).isInstanceOf(IllegalStateException.class);
             seen.add("ran");
         });
-        try (EffectToken.Binding bound = token.bind()) {
+        token.bind().run(() -> {
             loop.settle();
             assertThat(EffectToken.current()).isEqualTo(token);
-        }
+        });
         assertThat(seen).containsExactly("ran");
     }
 

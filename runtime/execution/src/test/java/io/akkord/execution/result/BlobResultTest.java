@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -38,6 +39,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class BlobResultTest {
@@ -56,7 +61,17 @@ class BlobResultTest {
 
     private final Holds task = new Holds();
     private Provisions provisions;
-    private WorkerEnvironment.Binding bound;
+    private ScopedValue.Carrier bound;
+
+    @RegisterExtension
+    final InvocationInterceptor scope = new InvocationInterceptor() {
+        @Override
+        public void interceptTestMethod(
+                Invocation<Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+                throws Throwable {
+            bound.call(test::proceed);
+        }
+    };
 
     @BeforeEach
     void beginTask() {
@@ -66,7 +81,6 @@ class BlobResultTest {
 
     @AfterEach
     void endWorker() {
-        bound.close();
         provisions.close();
     }
 
@@ -216,12 +230,13 @@ class BlobResultTest {
         try (ResultStore store = new ResultStore(CODEC, 1 << 20, directory)) {
             endTaskWith(store, Parts.of(Blob.writeAll(5, (index, out) -> out.write(bytes(index * 30_000)))));
             assertThat(files()).hasSize(1);
-            try (Holds fetch = Holds.packing();
-                    WorkerEnvironment.Binding fetching =
-                            WorkerEnvironment.current().bind(fetch)) {
-                for (int part = 0; part < 5; part++) {
-                    store.parts().put("g", 1, part, sent(store, part).receive(CODEC));
-                }
+            try (Holds fetch = Holds.packing()) {
+                WorkerEnvironment.current().bind(fetch).call(() -> {
+                    for (int part = 0; part < 5; part++) {
+                        store.parts().put("g", 1, part, sent(store, part).receive(CODEC));
+                    }
+                    return null;
+                });
             }
             store.release("g", 0);
             for (int part = 0; part < 5; part++) {

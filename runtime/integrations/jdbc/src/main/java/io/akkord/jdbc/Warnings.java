@@ -1,5 +1,6 @@
 package io.akkord.jdbc;
 
+import io.akkord.api.internal.TaskLocals;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.HashSet;
@@ -9,23 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The guesses about files and the reports of skipped rows, for a statement or a connection. */
 final class Warnings {
-    private static final ThreadLocal<@Nullable Warnings> COLLECTING = new ThreadLocal<>();
+    private static final ScopedValue<Warnings> COLLECTING = ScopedValue.newInstance();
 
     private final Set<String> texts = new HashSet<>();
     private @Nullable SQLWarning first;
 
     /** Tables report in the thread that runs the statement. */
     static void report(String text) {
-        Optional.ofNullable(COLLECTING.get()).ifPresent(warnings -> warnings.add(text));
+        Optional.ofNullable(TaskLocals.valueOf(COLLECTING)).ifPresent(warnings -> warnings.add(text));
     }
 
     <R> R collectDuring(Cancellation.Work<R> work) throws SQLException {
-        COLLECTING.set(this);
-        try {
-            return work.run();
-        } finally {
-            COLLECTING.remove();
-        }
+        return ScopedValue.where(COLLECTING, this).call(work::run);
     }
 
     synchronized void add(String text) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.internal.OutputFolder;
 import io.akkord.storage.internal.testkit.MockS3;
+import io.akkord.storage.testkit.InScope;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -14,9 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class AccessPointsTest extends Surroundings {
@@ -33,15 +33,8 @@ class AccessPointsTest extends Surroundings {
     @TempDir
     Path directory;
 
-    @BeforeEach
-    void enter() {
-        bind(this);
-    }
-
-    @AfterEach
-    void leave() {
-        bind(null);
-    }
+    @RegisterExtension
+    final InScope scope = new InScope(this::bind);
 
     @Override
     public boolean await(CompletionStage<?> stage, Duration limit) {

@@ -35,10 +35,11 @@ class LettersTest {
 
     @Test
     void aSecondTryWithTheSameTokenWritesTheSameFile() throws IOException {
-        try (EffectToken.Binding bound = new EffectToken("g", 7).bind()) {
+        new EffectToken("g", 7).bind().call(() -> {
             assertThat(Letters.post("a", outbox.toString())).isEqualTo("g-7.txt");
             assertThat(Letters.post("a", outbox.toString())).isEqualTo("g-7.txt");
-        }
+            return null;
+        });
         try (Stream<Path> files = Files.list(outbox)) {
             assertThat(files).hasSize(1);
         }

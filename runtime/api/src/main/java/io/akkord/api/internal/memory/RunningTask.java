@@ -1,21 +1,20 @@
 package io.akkord.api.internal.memory;
 
-import io.akkord.api.internal.WorkerEnvironment;
+import io.akkord.api.internal.TaskLocals;
 import org.jspecify.annotations.Nullable;
 
 /** Says how the worker treats the task that this thread runs. */
 public abstract class RunningTask {
 
-    private static final ThreadLocal<@Nullable RunningTask> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<RunningTask> CURRENT = ScopedValue.newInstance();
 
     /** Returns null outside of the slots of a worker, as in an inline session. */
     public static @Nullable RunningTask current() {
-        return CURRENT.get();
+        return TaskLocals.valueOf(CURRENT);
     }
 
-    public final WorkerEnvironment.Binding bind() {
-        CURRENT.set(this);
-        return CURRENT::remove;
+    public final ScopedValue.Carrier bind() {
+        return ScopedValue.where(CURRENT, this);
     }
 
     /** Returns the number of slots that the task has asked for. */

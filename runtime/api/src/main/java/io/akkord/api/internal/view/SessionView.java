@@ -28,8 +28,7 @@ public final class SessionView implements InvocationHandler {
         }
     }
 
-    private static final ThreadLocal<@Nullable Context> CURRENT =
-            TaskLocals.register(new ThreadLocal<@Nullable Context>());
+    private static final ScopedValue<Context> CURRENT = TaskLocals.newScopedValue();
     private static final Set<String> KEEPERS =
             Set.of("entity", "inTransaction", "withPool", "withPriority", "withWeight");
 
@@ -66,7 +65,7 @@ public final class SessionView implements InvocationHandler {
 
     /** Returns the values of the views that this thread's call has passed. The outermost view takes precedence. */
     public static Context current() {
-        return Objects.requireNonNullElse(CURRENT.get(), Context.NONE);
+        return Objects.requireNonNullElse(TaskLocals.valueOf(CURRENT), Context.NONE);
     }
 
     /** Whether the result of this default method keeps its session, so that a proxy must not forward the call. */
@@ -86,15 +85,13 @@ public final class SessionView implements InvocationHandler {
         if (method.getName().equals("unrecorded")) {
             return of(RuntimeSession.of(inner).unrecorded(), context);
         }
-        Context before = CURRENT.get();
-        CURRENT.set(current().orElse(context));
         try {
-            return method.invoke(
-                    method.getDeclaringClass() == RuntimeSession.class ? RuntimeSession.of(inner) : inner, arguments);
+            return ScopedValue.where(CURRENT, current().orElse(context))
+                    .call(() -> method.invoke(
+                            method.getDeclaringClass() == RuntimeSession.class ? RuntimeSession.of(inner) : inner,
+                            arguments));
         } catch (InvocationTargetException e) {
             throw Objects.requireNonNull(e.getCause());
-        } finally {
-            CURRENT.set(before);
         }
     }
 }

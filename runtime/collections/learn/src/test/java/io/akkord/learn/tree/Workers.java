@@ -14,9 +14,8 @@ final class Workers {
 
     static Model fit(Session inline, Task<Model> training, long memory, int slots) {
         Provisions.Limits limits = new Provisions.Limits(memory, slots, List.of("*"));
-        try (Provisions worker = new Provisions(WorkerEnvironment.current().scratch(), limits, bytes -> {});
-                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
-            return inline.compute(training);
+        try (Provisions worker = new Provisions(WorkerEnvironment.current().scratch(), limits, bytes -> {})) {
+            return new WorkerEnvironment(worker).bind().call(() -> inline.compute(training));
         }
     }
 }

@@ -67,13 +67,15 @@ class OnnxNetworkTest {
         Provisions worker = new Provisions(folder, new Provisions.Limits(1 << 20, 1, List.of("*")), bytes -> {});
 
         assertThat(network.bytes()).isEmpty();
-        try (worker;
-                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
-            assertThatThrownBy(() -> network.apply(INPUTS))
-                    .hasMessageContaining("net.onnx has changed")
-                    .hasCauseInstanceOf(NetworkUnavailable.class);
-            Map<String, Tensor> outputs = embedded.apply(INPUTS);
-            assertThat(network.apply(INPUTS)).as("once it is loaded").isEqualTo(outputs);
+        try (worker) {
+            new WorkerEnvironment(worker).bind().call(() -> {
+                assertThatThrownBy(() -> network.apply(INPUTS))
+                        .hasMessageContaining("net.onnx has changed")
+                        .hasCauseInstanceOf(NetworkUnavailable.class);
+                Map<String, Tensor> outputs = embedded.apply(INPUTS);
+                assertThat(network.apply(INPUTS)).as("once it is loaded").isEqualTo(outputs);
+                return null;
+            });
         }
     }
 }

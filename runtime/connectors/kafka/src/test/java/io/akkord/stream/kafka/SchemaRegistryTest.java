@@ -266,12 +266,14 @@ public class SchemaRegistryTest {
     @Test
     void workersOnlyReachARegistryThatTheyAllow() throws IOException {
         Provisions.Limits limits = new Provisions.Limits(1 << 20, 1, List.of("kafka:broker:9092", mock.url()));
-        try (Provisions worker = new Provisions(directory, limits, bytes -> {});
-                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
-            assertThat(registry.writeAvro("users", USER, new User("ada"))).isEqualTo(ADA);
-            assertThatThrownBy(() -> SchemaRegistry.at(mock.url() + "2").readAvro(ADA, User.class))
-                    .isInstanceOf(StreamException.class)
-                    .hasMessageContaining("akkord.files.allow");
+        try (Provisions worker = new Provisions(directory, limits, bytes -> {})) {
+            new WorkerEnvironment(worker).bind().call(() -> {
+                assertThat(registry.writeAvro("users", USER, new User("ada"))).isEqualTo(ADA);
+                assertThatThrownBy(() -> SchemaRegistry.at(mock.url() + "2").readAvro(ADA, User.class))
+                        .isInstanceOf(StreamException.class)
+                        .hasMessageContaining("akkord.files.allow");
+                return null;
+            });
         }
     }
 }

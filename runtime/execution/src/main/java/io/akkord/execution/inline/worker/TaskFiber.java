@@ -68,12 +68,14 @@ final class TaskFiber implements TaskCarrier, Suspension, TaskWatch.Body {
 
     /** Returns the action that tells the core how the task has ended. */
     private Runnable compute(WorkerEnvironment environment) {
-        try (WorkerEnvironment.Binding bound = execution.bind(environment)) {
-            worker.locked(this::begin);
-            ResultEncoder.Encoded result = execution.compute(row);
-            execution.results().put(row.graphId(), row.task(), result.value(), result.size(), result.files());
-            hasSucceeded = true;
-            return () -> worker.core().succeeded(row, result.outcome(startMillis * 1000, usedNanos(), 0));
+        try {
+            return execution.<Runnable>within(environment, () -> {
+                worker.locked(this::begin);
+                ResultEncoder.Encoded result = execution.compute(row);
+                execution.results().put(row.graphId(), row.task(), result.value(), result.size(), result.files());
+                hasSucceeded = true;
+                return () -> worker.core().succeeded(row, result.outcome(startMillis * 1000, usedNanos(), 0));
+            });
         } catch (SuspendedException unwound) {
             return this::replay;
         } catch (Throwable thrown) {

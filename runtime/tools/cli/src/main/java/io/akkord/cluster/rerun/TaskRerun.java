@@ -1,6 +1,5 @@
 package io.akkord.cluster.rerun;
 
-import io.akkord.api.EffectToken;
 import io.akkord.api.GraphId;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.CompiledGraph;
@@ -180,8 +179,8 @@ public final class TaskRerun {
         if (!graph.options(task).effect()) {
             return bodies.body(graph.operationRow(task)).run(graph.literalBlock(task), inputs);
         }
-        try (EffectToken.Binding bound = run.token(id, task).bind()) {
-            return bodies.body(graph.operationRow(task)).run(graph.literalBlock(task), inputs);
-        }
+        return run.token(id, task)
+                .bind()
+                .call(() -> bodies.body(graph.operationRow(task)).run(graph.literalBlock(task), inputs));
     }
 }

@@ -42,8 +42,7 @@ public final class WindowsOptions {
     public static void main(String[] args) throws IOException {
         Path script = Path.of(args[0]).toAbsolutePath().normalize();
         boolean isCheckout = Files.exists(script.resolve("pom.xml"));
-        Path launcher =
-                isCheckout ? script.resolve("runtime/tools/launcher/target") : script.resolveSibling("lib");
+        Path launcher = isCheckout ? script.resolve("runtime/tools/launcher/target") : script.resolveSibling("lib");
         Path lib = isCheckout ? launcher.resolve("lib") : launcher;
         Optional<Path> samples = jarIn(isCheckout ? script.resolve("samples/target") : lib, "akkord-samples-");
         if (isCheckout
@@ -98,9 +97,7 @@ public final class WindowsOptions {
 
     private static List<String> tuning(String command) {
         List<String> options = new ArrayList<>(List.of(
-                "-Xlog:disable",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow"));
+                "-Xlog:disable", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
         boolean isServer = command.equals("node") || command.equals("chaos");
         if (LARGE.contains(command)) {
             options.add("-XX:MaxRAMPercentage=60");

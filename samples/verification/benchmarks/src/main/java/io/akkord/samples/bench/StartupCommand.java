@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         description = {
             "Measures the time from process start to the first result.",
             "A program with one task is started alternately by the akkord script, which uses an AOT"
- + " cache, and by plain java -cp. Each run has its own directory and journal."
+                    + " cache, and by plain java -cp. Each run has its own directory and journal."
         })
 public final class StartupCommand implements Callable<Integer> {
 

@@ -101,11 +101,11 @@ public final class StageScope implements Closeable {
 
     /** A blob that ends with this task, in any session, and is told to the user as spilled. */
     public Blob spill(Blob.Writing writing) throws IOException {
-        try (WorkerEnvironment.Binding bound = environment.bind(spills)) {
+        return environment.bind(spills).call(() -> {
             Blob blob = Blob.write(writing);
             environment.spilled(blob.size());
             return blob;
-        }
+        });
     }
 
     /** A stream that is closed when the task ends, if not before. */

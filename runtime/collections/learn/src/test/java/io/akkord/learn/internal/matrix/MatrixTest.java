@@ -71,10 +71,10 @@ class MatrixTest {
         Examples all = Examples.unlabelled(Made.rows(100_000, 4, 1));
         List<double[]> products = new ArrayList<>();
         for (int idle : new int[] {0, 3}) {
-            WorkerEnvironment.Binding binding = new WorkerEnvironment(Provisions.ofThisProcess(), () -> idle).bind();
-            try (binding) {
-                products.add(new Covariance(List.of(all), Moments.of(all)).times(new double[] {3, 6, 9, 12}));
-            }
+            new WorkerEnvironment(Provisions.ofThisProcess(), () -> idle)
+                    .bind()
+                    .run(() -> products.add(
+                            new Covariance(List.of(all), Moments.of(all)).times(new double[] {3, 6, 9, 12})));
         }
 
         assertThat(products.get(0)).isEqualTo(products.get(1)).containsExactly(new double[] {1, 2, 3, 4}, within(0.05));

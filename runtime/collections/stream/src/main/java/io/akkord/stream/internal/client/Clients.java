@@ -1,5 +1,6 @@
 package io.akkord.stream.internal.client;
 
+import io.akkord.api.internal.TaskLocals;
 import io.akkord.api.internal.WorkerEnvironment;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Clients {
 
-    private static final ThreadLocal<ClientPool.@Nullable Lease> SERVED = new ThreadLocal<>();
+    private static final ScopedValue<ClientPool.Lease> SERVED = ScopedValue.newInstance();
 
     /** Is lent a client. */
     public interface Use<C, T, E extends Exception> {
@@ -21,12 +22,6 @@ public final class Clients {
 
     public interface Maker<C, E extends Exception> {
         C make() throws E, IOException;
-    }
-
-    /** The time in which a thread works for a stream. */
-    public interface Service extends AutoCloseable {
-        @Override
-        void close();
     }
 
     private Clients() {}
@@ -51,7 +46,7 @@ public final class Clients {
         boolean isKept = false;
         try {
             T result = use.with((C) lent.client());
-            isKept = pool.keep(lent, SERVED.get());
+            isKept = pool.keep(lent, TaskLocals.valueOf(SERVED));
             return result;
         } finally {
             if (!isKept) {
@@ -65,15 +60,15 @@ public final class Clients {
      *
      * @param pause how long the stream may then have nothing to do on this worker
      */
-    public static Service serving(String stream, Duration pause) {
+    public static <T extends @Nullable Object, E extends Exception> T serving(
+            String stream, Duration pause, ScopedValue.CallableOp<T, E> work) throws E {
         ClientPool pool = pool();
-        ClientPool.Lease before = SERVED.get();
         ClientPool.Lease lease = pool.enter(stream);
-        SERVED.set(lease);
-        return () -> {
-            SERVED.set(before);
+        try {
+            return ScopedValue.where(SERVED, lease).call(work);
+        } finally {
             pool.leave(lease, pause);
-        };
+        }
     }
 
     /** Closes this worker's clients of a stream, except those that other streams use too. */

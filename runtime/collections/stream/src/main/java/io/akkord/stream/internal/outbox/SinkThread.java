@@ -64,14 +64,15 @@ final class SinkThread<T> implements AutoCloseable {
      */
     static <T> T call(Request request, boolean isRetry, Duration patience, Callable<T> call) throws Exception {
         String series = request.batch().series();
-        try (Clients.Service service = Clients.serving(ConnectorPoints.streamOf(series), Duration.ZERO)) {
-            // The outcome is postponed, because the pool closes a client that has thrown.
-            return Clients.<SinkThread<T>, Callable<T>, InterruptedException>use(
-                            new Purpose(series),
-                            SinkThread::new,
-                            own -> own.await(own.begin(request, isRetry, call), patience))
-                    .call();
-        }
+        // The outcome is postponed, because the pool closes a client that has thrown.
+        return Clients.serving(
+                ConnectorPoints.streamOf(series),
+                Duration.ZERO,
+                () -> Clients.<SinkThread<T>, Callable<T>, InterruptedException>use(
+                                new Purpose(series),
+                                SinkThread::new,
+                                own -> own.await(own.begin(request, isRetry, call), patience))
+                        .call());
     }
 
     private synchronized Running<T> begin(Request request, boolean isRetry, Callable<T> call) {
@@ -91,16 +92,10 @@ final class SinkThread<T> implements AutoCloseable {
 
     /** The session of the task itself ends with the task. */
     private static <T> Callable<T> inContextOfTask(Callable<T> call) {
-        WorkerEnvironment environment = WorkerEnvironment.current();
+        ScopedValue.Carrier environment = WorkerEnvironment.current().bind();
         Session session = RuntimeSession.of(Session.current()).unrecorded();
-        Runnable inheritance = TaskLocals.inheritance();
-        return () -> {
-            inheritance.run();
-            try (WorkerEnvironment.Binding bound = environment.bind();
-                    CurrentSession current = CurrentSession.bind(() -> session)) {
-                return call.call();
-            }
-        };
+        return TaskLocals.inheritedBy(
+                () -> environment.call(() -> CurrentSession.bind(() -> session).call(call::call)));
     }
 
     private Callable<T> await(Running<T> call, Duration patience) throws InterruptedException {

@@ -53,15 +53,18 @@ public final class ConnectorPoints {
     }
 
     private static <T> T write(BatchId batch, Surroundings.Access<T, Exception> write) throws Exception {
-        try (Clients.Service service = Clients.serving(streamOf(batch.series()), Duration.ZERO)) {
-            return Surroundings.write(sinkOf(batch.series()), () -> "writing batch " + batch.number(), write);
-        }
+        return Clients.serving(
+                streamOf(batch.series()),
+                Duration.ZERO,
+                () -> Surroundings.write(sinkOf(batch.series()), () -> "writing batch " + batch.number(), write));
     }
 
     public static OptionalLong lastBatch(Sink<?> sink, String series) throws Exception {
-        try (Clients.Service service = Clients.serving(streamOf(series), Duration.ZERO)) {
-            return Surroundings.read(sinkOf(series), () -> "asking for the last batch", () -> sink.lastBatch(series));
-        }
+        return Clients.serving(
+                streamOf(series),
+                Duration.ZERO,
+                () -> Surroundings.read(
+                        sinkOf(series), () -> "asking for the last batch", () -> sink.lastBatch(series)));
     }
 
     /** The name of the stream that a series belongs to. */

@@ -66,9 +66,8 @@ public record PlanTask(
             // A program that has just been started may have other sources, sinks and settings files.
             Clients.release(stream);
         }
-        try (Clients.Service service = Clients.serving(stream, Duration.ofMillis(timing.everyMillis()))) {
-            return plan(step, offsets, receipt, loaded);
-        }
+        return Clients.serving(
+                stream, Duration.ofMillis(timing.everyMillis()), () -> plan(step, offsets, receipt, loaded));
     }
 
     private BatchPlan plan(int step, Offsets offsets, Receipt receipt, List<Map<?, ?>> loaded) throws Exception {

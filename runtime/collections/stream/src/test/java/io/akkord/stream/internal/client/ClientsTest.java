@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
+import io.akkord.storage.testkit.InScope;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class ClientsTest {
@@ -23,7 +25,10 @@ class ClientsTest {
     private final AtomicInteger made = new AtomicInteger();
     private final Set<String> open = ConcurrentHashMap.newKeySet();
     private Provisions worker;
-    private WorkerEnvironment.Binding bound;
+    private ScopedValue.Carrier bound;
+
+    @RegisterExtension
+    final InScope scope = new InScope(() -> bound);
 
     @BeforeEach
     void start(@TempDir Path directory) {
@@ -34,7 +39,6 @@ class ClientsTest {
 
     @AfterEach
     void stop() {
-        bound.close();
         worker.close();
         assertThat(open).isEmpty();
     }
@@ -54,9 +58,10 @@ class ClientsTest {
     }
 
     private void use(String stream, String purpose) throws IOException {
-        try (Clients.Service service = Clients.serving(stream, Duration.ZERO)) {
+        Clients.serving(stream, Duration.ZERO, () -> {
             use(purpose, () -> {});
-        }
+            return null;
+        });
     }
 
     private void pass(Duration time) {
@@ -78,9 +83,9 @@ class ClientsTest {
         use("quiet", "producer");
         for (int poll = 0; poll < 1_000; poll++) {
             pass(Duration.ofSeconds(3));
-            Clients.serving("quiet", Duration.ZERO).close();
+            Clients.serving("quiet", Duration.ZERO, () -> null);
         }
-        Clients.serving("quiet", Duration.ofMinutes(5)).close();
+        Clients.serving("quiet", Duration.ofMinutes(5), () -> null);
         pass(Duration.ofMinutes(5));
         assertThat(open).containsExactly("producer");
 
@@ -91,9 +96,10 @@ class ClientsTest {
     @Test
     void aLongTaskKeepsTheOtherClientsOfItsStream() throws IOException {
         use("busy", "consumer");
-        try (Clients.Service service = Clients.serving("busy", Duration.ZERO)) {
+        Clients.serving("busy", Duration.ZERO, () -> {
             pass(Duration.ofHours(1));
-        }
+            return null;
+        });
 
         assertThat(open).containsExactly("consumer");
     }
@@ -113,9 +119,10 @@ class ClientsTest {
 
     @Test
     void aClientThatIsInUseWhenItsStreamIsDeletedIsClosedAfterwards() throws IOException {
-        try (Clients.Service service = Clients.serving("deleted", Duration.ZERO)) {
+        Clients.serving("deleted", Duration.ZERO, () -> {
             use("producer", () -> Clients.release("deleted"));
-        }
+            return null;
+        });
 
         assertThat(open).isEmpty();
     }

@@ -3,6 +3,7 @@ package io.akkord.stream.internal.points;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.internal.Surroundings;
+import io.akkord.storage.testkit.InScope;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.file.Folder;
@@ -13,9 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,15 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConnectorPointsTest extends Surroundings {
     private final List<String> events = new ArrayList<>();
 
-    @BeforeEach
-    void enter() {
-        bind(this);
-    }
-
-    @AfterEach
-    void leave() {
-        bind(null);
-    }
+    @RegisterExtension
+    final InScope scope = new InScope(this::bind);
 
     @Override
     public boolean await(CompletionStage<?> stage, Duration limit) {

@@ -52,7 +52,7 @@ class ReplicasTest {
 
     /** Checks what the earlier batches have written, adds an entry, and deletes the obsolete files. */
     private void batch(Provisions worker, int bytes) throws Exception {
-        try (WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
+        new WorkerEnvironment(worker).bind().call(() -> {
             version = Replicas.ofWorker().use(id, version, replica -> {
                 assertThat(replica.store().get(COUNTER)).isEqualTo(batches == 0 ? null : new byte[] {batches});
                 for (byte earlier = 1; earlier <= batches; earlier++) {
@@ -69,7 +69,8 @@ class ReplicasTest {
                                 .toBytes());
             });
             id.folder().retain(List.of(version), batches + 1);
-        }
+            return null;
+        });
     }
 
     private List<Path> files(Path folder, String ending) throws Exception {

@@ -2,7 +2,6 @@ package io.akkord.table.internal.engine;
 
 import io.akkord.api.internal.TaskCodec;
 import io.akkord.api.internal.WorkerEnvironment;
-import io.akkord.api.internal.scratch.Holds;
 import io.akkord.storage.internal.store.OutageWaits;
 import io.akkord.table.schema.TableException;
 import java.io.IOException;
@@ -27,15 +26,6 @@ public final class DeepStack {
         T run() throws SQLException, IOException;
     }
 
-    /** Only a subclass may bind a codec to a thread. */
-    private abstract static class Codecs extends TaskCodec {
-        static Runnable bindingOfThisThread() {
-            TaskCodec codec = bind(null);
-            bind(codec);
-            return () -> bind(codec);
-        }
-    }
-
     private DeepStack() {}
 
     /** Runs the work in such a thread, with the caller's task environment and codec, and passes an interrupt on to it. */
@@ -44,15 +34,12 @@ public final class DeepStack {
     }
 
     static <T> T call(String name, Work<T> work) throws SQLException, IOException {
-        WorkerEnvironment environment = WorkerEnvironment.current();
-        Holds holds = WorkerEnvironment.holds();
-        Runnable bindCodec = Codecs.bindingOfThisThread();
-        OutageWaits waits = OutageWaits.ofThisThread();
+        ScopedValue.Carrier environment = WorkerEnvironment.current().bind(WorkerEnvironment.holds());
+        ScopedValue.Carrier codec = TaskCodec.bind(TaskCodec.ofThisThread());
+        ScopedValue.Carrier waits = OutageWaits.bind(OutageWaits.ofThisThread());
         FutureTask<T> result = new FutureTask<>(() -> {
-            bindCodec.run();
-            OutageWaits.bind(waits);
-            try (WorkerEnvironment.Binding bound = environment.bind(holds)) {
-                return work.run();
+            try {
+                return environment.call(() -> codec.call(() -> waits.call(work::run)));
             } catch (StackOverflowError e) {
                 throw new TableException(TOO_DEEP);
             }

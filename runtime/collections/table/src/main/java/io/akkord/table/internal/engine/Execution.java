@@ -1,5 +1,6 @@
 package io.akkord.table.internal.engine;
 
+import io.akkord.api.internal.TaskLocals;
 import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.table.schema.TableException;
 import java.sql.Connection;
@@ -33,7 +34,7 @@ final class Execution {
     private static final int BLIND_FACTOR = 10;
 
     private static final Executor THREADS = Executors.newCachedThreadPool(Execution::newThread);
-    private static final ThreadLocal<@Nullable Execution> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<Execution> CURRENT = ScopedValue.newInstance();
 
     private final CompletableFuture<Statement> result = new CompletableFuture<>();
     private final CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
@@ -57,14 +58,14 @@ final class Execution {
     }
 
     private void run(Connection connection, String sql, @Nullable Object[] parameters) {
-        CURRENT.set(this);
         try {
             activity = ThreadActivity.ofThisThread();
-            result.complete(parameters.length == 0 ? direct(connection, sql) : prepared(connection, sql, parameters));
+            result.complete(ScopedValue.where(CURRENT, this)
+                    .call(() ->
+                            parameters.length == 0 ? direct(connection, sql) : prepared(connection, sql, parameters)));
         } catch (Throwable failure) {
             result.completeExceptionally(failure);
         } finally {
-            CURRENT.remove();
             callbacks.add(() -> {});
         }
     }
@@ -88,7 +89,7 @@ final class Execution {
     }
 
     static void callBack(Runnable function) {
-        Execution execution = CURRENT.get();
+        Execution execution = TaskLocals.valueOf(CURRENT);
         if (execution == null) {
             function.run();
             return;

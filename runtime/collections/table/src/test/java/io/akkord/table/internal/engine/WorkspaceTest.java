@@ -8,6 +8,7 @@ import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.internal.memory.OutOfMemory;
 import io.akkord.api.internal.memory.RunningTask;
 import io.akkord.api.internal.scratch.Provisions;
+import io.akkord.storage.testkit.InScope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.duckdb.DuckDBFunctions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class WorkspaceTest {
@@ -37,7 +39,10 @@ class WorkspaceTest {
     private Path allowed;
     private Provisions worker;
     private WorkerEnvironment environment;
-    private WorkerEnvironment.Binding bound;
+    private ScopedValue.Carrier bound;
+
+    @RegisterExtension
+    final InScope scope = new InScope(() -> bound);
 
     @BeforeEach
     void startWorker() throws IOException {
@@ -50,7 +55,6 @@ class WorkspaceTest {
 
     @AfterEach
     void endWorker() {
-        bound.close();
         worker.close();
     }
 
@@ -160,10 +164,11 @@ class WorkspaceTest {
 
     private void assertStoppedBy(Consumer<Thread> stop) throws Exception {
         FutureTask<Long> task = new FutureTask<>(() -> {
-            try (WorkerEnvironment.Binding here = environment.bind();
-                    Workspace workspace = Workspace.open()) {
-                return workspace.execute(ENDLESS + Sql.text(allowed.resolve("begun.csv")));
-            }
+            return environment.bind().call(() -> {
+                try (Workspace workspace = Workspace.open()) {
+                    return workspace.execute(ENDLESS + Sql.text(allowed.resolve("begun.csv")));
+                }
+            });
         });
         Thread slot = new Thread(task);
         try (WatchService files = allowed.getFileSystem().newWatchService()) {
@@ -220,10 +225,11 @@ class WorkspaceTest {
         try (MemoryBudget.Claim training = budget.reserve(24 << 20)) {
             try (Workspace workspace = Workspace.open()) {
                 workspace.execute("CREATE TEMP TABLE large AS SELECT hash(range) FROM range(6000000)");
-                try (WorkerEnvironment.Binding task = pure.bind()) {
+                pure.bind().call(() -> {
                     assertThatThrownBy(() -> workspace.text("SELECT max(hash(range)) FROM range(10000000000)"))
                             .matches(OutOfMemory::isDisplacement);
-                }
+                    return null;
+                });
                 assertThat(budget.free()).isZero();
             }
             assertThat(budget.free()).isGreaterThan(7 << 20);

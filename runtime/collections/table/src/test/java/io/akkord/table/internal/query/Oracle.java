@@ -152,9 +152,9 @@ final class Oracle implements AutoCloseable {
     }
 
     Query plan(Relation relation, Layout layout) {
-        try (WorkerEnvironment.Binding bound = new WorkerEnvironment(planner).bind()) {
-            return Query.plan(session, relation, layout.partitionBytes(), Optional.empty(), true);
-        }
+        return new WorkerEnvironment(planner)
+                .bind()
+                .call(() -> Query.plan(session, relation, layout.partitionBytes(), Optional.empty(), true));
     }
 
     Query fixedPlan(String sql, Layout layout) throws Exception {

@@ -72,14 +72,19 @@ class ScatterTest {
 
     @Test
     void aPartitionMayBeLargerThanTheWorkingMemory(@TempDir Path folder) throws Exception {
-        try (Provisions worker = new Provisions(folder, new Provisions.Limits(32 << 20, 1, List.of()), bytes -> {});
-                WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind();
-                Workspace workspace = Workspace.open()) {
-            List<BucketRows> pieces = scatter(
-                    workspace, "SELECT repeat(md5(i::VARCHAR), 32), (i % 40)::SMALLINT FROM range(80000) t(i)", 40);
-            String all = BucketRows.open(pieces, workspace, List.of(new Column("text", "VARCHAR")));
-            assertThat(workspace.text("SELECT sum(strlen(c0)) FROM (" + all + ")"))
-                    .isEqualTo("81920000");
+        try (Provisions worker = new Provisions(folder, new Provisions.Limits(32 << 20, 1, List.of()), bytes -> {})) {
+            new WorkerEnvironment(worker).bind().call(() -> {
+                try (Workspace workspace = Workspace.open()) {
+                    List<BucketRows> pieces = scatter(
+                            workspace,
+                            "SELECT repeat(md5(i::VARCHAR), 32), (i % 40)::SMALLINT FROM range(80000) t(i)",
+                            40);
+                    String all = BucketRows.open(pieces, workspace, List.of(new Column("text", "VARCHAR")));
+                    assertThat(workspace.text("SELECT sum(strlen(c0)) FROM (" + all + ")"))
+                            .isEqualTo("81920000");
+                }
+                return null;
+            });
         }
     }
 

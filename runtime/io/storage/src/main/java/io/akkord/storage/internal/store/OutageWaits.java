@@ -6,17 +6,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Lets a task wait for a server of its files for as long as that is away. A worker binds one to each thread that runs tasks. */
 public abstract class OutageWaits {
-    private static final ThreadLocal<@Nullable OutageWaits> BOUND = TaskLocals.register(new ThreadLocal<>());
+    private static final ScopedValue<OutageWaits> BOUND = TaskLocals.newScopedValue();
 
     protected OutageWaits() {}
 
     /** Returns null outside of a task. */
     public static @Nullable OutageWaits ofThisThread() {
-        return BOUND.get();
+        return TaskLocals.valueOf(BOUND);
     }
 
-    public static void bind(@Nullable OutageWaits waits) {
-        BOUND.set(waits);
+    /** Returns a carrier that binds these waits, or none, for the calls that it runs. */
+    public static ScopedValue.Carrier bind(@Nullable OutageWaits waits) {
+        return ScopedValue.where(BOUND, waits);
     }
 
     /**

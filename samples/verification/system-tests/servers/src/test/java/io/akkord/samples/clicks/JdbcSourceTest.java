@@ -268,9 +268,10 @@ class JdbcSourceTest {
         try (Provisions a = new Provisions(directory, limits, bytes -> {});
                 Provisions b = new Provisions(directory, limits, bytes -> {})) {
             for (Provisions worker : List.of(a, b, a)) {
-                try (WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
+                new WorkerEnvironment(worker).bind().call(() -> {
                     executeAndPoll(insert(worker == a ? "a" : "b"));
-                }
+                    return null;
+                });
                 assertThat(database.query("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity"
                                 + " WHERE application_name = 'turns'"))
                         .containsExactly("t");

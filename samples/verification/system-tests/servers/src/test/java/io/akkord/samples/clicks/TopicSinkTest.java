@@ -58,14 +58,14 @@ class TopicSinkTest {
 
     private static String write(Provisions worker, Topic topic, long batch, Instant planned, String memo)
             throws Exception {
-        try (WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
-            return ((StatefulSink<Integer>) topic.<Integer>json(value -> null))
-                    .write(
-                            new StatefulSink.Context(
-                                    new BatchId(topic.topic(), batch), planned, Optional.empty(), false, memo),
-                            List.of(7))
-                    .memo();
-        }
+        return new WorkerEnvironment(worker)
+                .bind()
+                .call(() -> ((StatefulSink<Integer>) topic.<Integer>json(value -> null))
+                        .write(
+                                new StatefulSink.Context(
+                                        new BatchId(topic.topic(), batch), planned, Optional.empty(), false, memo),
+                                List.of(7))
+                        .memo());
     }
 
     private static void expireCounter(Topic topic) throws Exception {

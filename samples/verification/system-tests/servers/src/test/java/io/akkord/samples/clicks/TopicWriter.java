@@ -69,11 +69,12 @@ final class TopicWriter implements AutoCloseable {
                 memo,
                 events.stream().map(Event::time).toList(),
                 previous);
-        try (WorkerEnvironment.Binding bound = new WorkerEnvironment(worker).bind()) {
+        new WorkerEnvironment(worker).bind().call(() -> {
             memo = ((StatefulSink<Event>) topic.<Event>records(event -> Objects.requireNonNull(event.content())))
                     .write(context, events)
                     .memo();
-        }
+            return null;
+        });
     }
 
     /** Calls the sink until it accepts what it has not rejected. */

@@ -116,9 +116,7 @@ abstract class MqttFixture {
         }
 
         <T> T call(Callable<T> task) throws Exception {
-            try (WorkerEnvironment.Binding bound = new WorkerEnvironment(given).bind()) {
-                return task.call();
-            }
+            return new WorkerEnvironment(given).bind().call(() -> task.call());
         }
 
         /** Plans and reads one batch. */
