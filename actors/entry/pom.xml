@@ -99,6 +99,11 @@
       <artifactId>scalatest-junit-runner</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-legacy</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>

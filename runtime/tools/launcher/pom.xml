@@ -182,6 +182,11 @@
       <artifactId>bcpkix-jdk18on</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-legacy</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <build>

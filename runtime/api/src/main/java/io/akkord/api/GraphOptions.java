@@ -1,6 +1,5 @@
 package io.akkord.api;
 
-import io.akkord.api.internal.Added;
 import java.util.Optional;
 
 /**
@@ -35,8 +34,8 @@ public record GraphOptions(
         long seed,
         int weight,
         double speculation,
-        @Added Optional<String> pool,
-        @Added Optional<Integer> priority) {
+        Optional<String> pool,
+        Optional<Integer> priority) {
 
     /** The maximum priority of a graph. Its negation is the minimum. */
     public static final int MOST_PRIORITY = 1_000_000;

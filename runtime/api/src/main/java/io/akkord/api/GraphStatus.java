@@ -1,7 +1,5 @@
 package io.akkord.api;
 
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,7 +32,7 @@ public record GraphStatus(
         long epoch,
         int workers,
         Optional<String> message,
-        @Added(requires = GraphFeature.ATTRIBUTES) Attributes attributes) {
+        Attributes attributes) {
 
     /** Tells, to the second, when an operator paused the graph. It is not set once the graph has resumed or ended. */
     public static final Attributes.Key<Instant> PAUSED_SINCE = new Attributes.Key<>("paused-since", Instant::parse);

@@ -140,7 +140,6 @@ public final class Parts<T> {
         for (Task<List<T>> list : lists) {
             if (list.kind() != Task.Kind.GATHER
                     || list.choice().isPresent()
-                    || list.former().isPresent()
                     || list.key().isPresent()
                     || !list.options().equals(TaskOptions.DEFAULT)) {
                 throw new IllegalArgumentException(

@@ -1,6 +1,5 @@
 package io.akkord.api;
 
-import io.akkord.api.internal.Added;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -43,11 +42,7 @@ import java.util.Optional;
  * @param overlap the policy for {@linkplain #withOverlap overlapping runs}, or empty for {@link Overlap#ALLOW}
  * @param catchUp the window for {@linkplain #withCatchUp missed runs}, or empty if only the latest one starts
  */
-public record Schedule(
-        String cron,
-        ZoneId zone,
-        @Added Optional<Overlap> overlap,
-        @Added Optional<Duration> catchUp) {
+public record Schedule(String cron, ZoneId zone, Optional<Overlap> overlap, Optional<Duration> catchUp) {
     /** Counts, in the status of a schedule, the runs that it has dropped. It is not set while there are none. */
     public static final Attributes.Key<Long> DROPPED_RUNS = new Attributes.Key<>("dropped-runs", Long::valueOf);
 

@@ -4,8 +4,6 @@ import io.akkord.api.internal.Awaited;
 import io.akkord.api.internal.Choice;
 import io.akkord.api.internal.Declaration;
 import io.akkord.api.internal.ExchangeInputs;
-import io.akkord.api.internal.FormerTask;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.Redaction;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
@@ -13,7 +11,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -1101,23 +1098,6 @@ public final class Task<T> {
         return kind != Kind.LITERAL && literal.orElse(null) instanceof Choice choice
                 ? Optional.of(choice)
                 : Optional.empty();
-    }
-
-    /**
-     * Returns a copy that is replaced by a former task in graphs whose version lacks a feature. A task can have
-     * one such variant for each version. This method is intended for Akkord's own libraries.
-     */
-    public Task<T> before(GraphFeature feature, Supplier<Task<T>> former) {
-        if (literal.isPresent() && former().isEmpty()) {
-            throw new IllegalStateException("only a call can supersede another task");
-        }
-        return new Task<>(
-                kind, operation, inputs, Optional.of(new FormerTask(feature, former, options, former())), key, options);
-    }
-
-    /** Returns the task that this task supersedes, if any. This method is intended for runtime implementations. */
-    public Optional<FormerTask> former() {
-        return literal.orElse(null) instanceof FormerTask former ? Optional.of(former) : Optional.empty();
     }
 
     /** Returns the event that a {@link Kind#AWAIT} task waits for, or empty for other kinds. */

@@ -21,8 +21,7 @@ class PackagesTest {
 
     @BeforeAll
     static void read() {
-        // Old code builds on current code, so its one registry may close a cycle.
-        packages = new Packages(name -> RELEASED.contains(name) || isCompat(name));
+        packages = new Packages(RELEASED::contains);
     }
 
     @Test
@@ -41,36 +40,5 @@ class PackagesTest {
                         mapping(type -> Project.moduleOf(type).orElseThrow(), toSet())));
         assertThat(modules)
                 .allSatisfy((name, holders) -> assertThat(holders).as(name).hasSize(1));
-    }
-
-    @Test
-    void aModuleHasAtMostOneCompatPackage() {
-        Map<String, Set<String>> byModule = Project.CLASSES.stream()
-                .filter(type -> isCompat(type.getPackageName()))
-                .collect(groupingBy(
-                        type -> Project.moduleOf(type).orElseThrow(), mapping(JavaClass::getPackageName, toSet())));
-        assertThat(byModule)
-                .isNotEmpty()
-                .allSatisfy((module, names) -> assertThat(names).as(module).hasSize(1));
-    }
-
-    @Test
-    void onlyOneClassUsesEachCompatPackage() {
-        Map<String, Set<String>> users = Project.CLASSES.stream()
-                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                .filter(use -> isCompat(Packages.usedPackage(use)))
-                .filter(use -> !use.getOriginClass().getPackageName().equals(Packages.usedPackage(use)))
-                .collect(groupingBy(
-                        Packages::usedPackage,
-                        mapping(use -> use.getOriginClass().getName().replaceFirst("\\$.*", ""), toSet())));
-        assertThat(users)
-                .isNotEmpty()
-                .allSatisfy((name, classes) -> assertThat(classes)
-                        .as("classes that use %s: go through the module's registry", name)
-                        .hasSize(1));
-    }
-
-    private static boolean isCompat(String name) {
-        return name.startsWith("io.akkord.") && (name + ".").contains(".compat.");
     }
 }

@@ -18,8 +18,6 @@ public final class ReleasedList {
 
     private static final Path FILE = Path.of("src/test/resources/released.txt");
     private static final boolean ADD = "add".equals(System.getProperty("released"));
-    private static final String COMMAND =
-            "mvn -Dquick -Dmaven.test.skip=false -Dtest=ReleasedTest -Dreleased=add test -pl samples -am";
 
     private final String start;
 
@@ -34,26 +32,20 @@ public final class ReleasedList {
                 .toList();
     }
 
-    /** Fails if the list has what there is not, or lacks what there is; with the property it is completed instead. */
+    /** Fails if the list has what there is not. With the property, which is set for a release, what is new is added to it. */
     void check(Collection<String> present, String relyOnIt) throws IOException {
         SortedSet<String> gone = new TreeSet<>(lines());
         gone.removeAll(present);
-        SortedSet<String> added = new TreeSet<>(present);
-        lines().forEach(added::remove);
-        if (ADD && !added.isEmpty()) {
+        if (ADD) {
             SortedSet<String> all = new TreeSet<>(Files.readAllLines(FILE));
-            added.forEach(line -> all.add(start + line));
+            present.forEach(line -> all.add(start + line));
             Files.write(FILE, all);
-            added.clear();
         }
         assertThat(gone)
                 .as(
                         "gone, but in samples/%s: %s rely on it. Put it back; only if that cannot be, delete the lines from"
                                 + " the file, and say in the commit and the changelog what to do instead",
                         FILE, relyOnIt)
-                .isEmpty();
-        assertThat(added)
-                .as("new, but not in samples/%s. If it is to stay for good, add it with: %s", FILE, COMMAND)
                 .isEmpty();
     }
 }

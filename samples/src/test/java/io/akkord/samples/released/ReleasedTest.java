@@ -6,8 +6,10 @@ import io.akkord.cluster.cli.AllCommands;
 import io.akkord.cluster.settings.SettingsPage;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.legacy.value.EarlierValues;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -17,9 +19,11 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** A release is kept: programs, scripts, settings and stored graphs of one work in every later one. */
+/** Guards the two promises: programs of the latest release keep working, and the graphs that any release has stored are read. */
 class ReleasedTest {
 
+    private static final ClassLoader LOADER = ReleasedTest.class.getClassLoader();
+    private static final StableNames NAMES = new StableNames(LOADER);
     private static final ReleasedList OPERATIONS = new ReleasedList("operations");
 
     @Test
@@ -48,19 +52,27 @@ class ReleasedTest {
     }
 
     @Test
-    void operationsOfTheLibrariesKeepTheirNamesAndWhatTheyTake() throws IOException {
-        // One that is not submitted any longer still has to be found.
-        Set<String> all = new HashSet<>(OPERATIONS.lines());
-        all.addAll(StoredOperations.lines());
-        OPERATIONS.check(all, "stored graphs");
-        new ReleasedList("values").check(StoredOperations.values(OPERATIONS.lines()), "stored graphs");
+    void recordsOfTheLibrariesKeepTheirComponentsUnlessTheyAreConverted() throws IOException, ClassNotFoundException {
+        ReleasedList values = new ReleasedList("values");
+        Set<String> readable = new HashSet<>(StoredOperations.values(StoredOperations.lines()));
+        Shapes shapes = new Shapes();
+        for (String line : values.lines()) {
+            String name = line.split(" ")[0];
+            if (EarlierValues.converts(name)) {
+                readable.add(line);
+            } else {
+                shapes.with(Class.forName(NAMES.present(name), false, LOADER));
+            }
+        }
+        readable.addAll(shapes.lines());
+        values.check(readable, "stored graphs");
     }
 
     @TestFactory
     Stream<DynamicTest> everyStoredOperationIsFoundWhateverTheBuild() throws IOException {
-        ClassLoader loader = ReleasedTest.class.getClassLoader();
+
         AllowList allowed = AllowList.of(List.of("io.akkord.**"));
-        OperationResolver resolver = new OperationResolver(allowed, loader, new ValueCodec(allowed, loader));
+        OperationResolver resolver = new OperationResolver(allowed, LOADER, new ValueCodec(allowed, LOADER));
         return OPERATIONS.lines().stream()
                 .map(line -> DynamicTest.dynamicTest(line, () -> {
                     OperationSpec stored = StoredOperations.stored(line);

@@ -1,6 +1,5 @@
 package io.akkord.samples.released;
 
-import io.akkord.api.internal.Added;
 import io.akkord.execution.naming.StableNames;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
@@ -13,9 +12,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/** Records and enums as they are written, with all that they are made of: components in their order, constants by name. */
+/** Records and enums as they are written, with all that they are made of: a line for each component and each constant. */
 final class Shapes {
 
     private static final Pattern OURS = Pattern.compile("io\\.akkord(?:\\.[\\w$]+)+");
@@ -41,11 +39,10 @@ final class Shapes {
 
     private void describe(Class<?> type) {
         if (type.isRecord()) {
-            lines.add(stored(of(type)));
+            lines.add(stored(type.getName()));
             Arrays.stream(type.getRecordComponents())
-                    .filter(each -> each.isAnnotationPresent(Added.class))
-                    .forEach(each -> lines.add(stored(
-                            type.getName() + " adds " + each.getGenericType().getTypeName() + " " + each.getName())));
+                    .forEach(each -> lines.add(stored(type.getName() + " " + each.getName() + ": "
+                            + each.getGenericType().getTypeName())));
             Arrays.stream(type.getRecordComponents())
                     .map(RecordComponent::getGenericType)
                     .forEach(this::with);
@@ -64,14 +61,6 @@ final class Shapes {
 
     private static String name(Object constant) {
         return ((Enum<?>) constant).name();
-    }
-
-    static String of(Class<?> record) {
-        return record.getName()
-                + Arrays.stream(record.getRecordComponents())
-                        .filter(each -> !each.isAnnotationPresent(Added.class))
-                        .map(each -> each.getGenericType().getTypeName() + " " + each.getName())
-                        .collect(Collectors.joining(", ", "(", ")"));
     }
 
     Collection<String> lines() {

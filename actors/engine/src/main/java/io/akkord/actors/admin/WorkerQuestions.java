@@ -9,7 +9,7 @@ import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.statistics.ObservedWorker;
 import io.akkord.core.admin.WorkerActivity;
-import io.akkord.core.graph.FormatVersion;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.protocol.DirectoryCommand;
 import io.akkord.execution.allow.AllowList;
@@ -61,7 +61,7 @@ record WorkerQuestions(
         return host.map(own -> own.codec(program))
                 .orElseGet(
                         () -> new ValueCodec(AllowList.of(List.of()), getClass().getClassLoader()))
-                .forGraph(FormatVersion.CURRENT);
+                .forGraph(Conventions.DEFAULT);
     }
 
     /** Workers are asked one after the other until one has the class. */

@@ -13,6 +13,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.core.access.Pass;
 import io.akkord.core.explain.Explanation;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.graph.compiler.ValueEncoder;
@@ -35,7 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A session through the gateways of a cluster; the same from inside and from outside. */
@@ -60,7 +61,7 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
     private final ValueCodec codec;
 
     /** Gives an encoder for a graph of at most the given version. */
-    private volatile IntFunction<ValueEncoder> encoders;
+    private volatile Function<Conventions, ValueEncoder> encoders;
 
     private final BooleanSupplier isInTask;
 
@@ -82,7 +83,7 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
 
         this.transfer = transfer;
         this.codec = codec;
-        this.encoders = atMost -> encoder(ProgramCode.NONE, atMost);
+        this.encoders = values -> encoder(ProgramCode.NONE, values);
 
         this.isInTask = isInTask;
     }
@@ -123,7 +124,7 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
         session.gateway.endWithSystem();
         if (pass.isPresent()) {
             ProgramCode owned = ProgramCode.NONE.from(session.provenance(GatewaySession.class));
-            session.encoders = atMost -> session.encoder(owned, atMost);
+            session.encoders = values -> session.encoder(owned, values);
         }
         return session;
     }
@@ -143,8 +144,9 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
     public Session forTask(ValueCodec codec, ProgramCode program) {
         GatewaySession session =
                 new GatewaySession(new Clients(patient, patient, coordinating), transfer, codec, () -> false);
-        session.encoders =
-                atMost -> new OperationEncoder(atMost < codec.graphVersion() ? codec.forGraph(atMost) : codec, program);
+        Conventions inherited = program.conventions().inherited();
+        session.encoders = values -> new OperationEncoder(
+                codec.forGraph(values.equals(Conventions.DEFAULT) ? inherited : values), program.following(inherited));
         return session;
     }
 
@@ -154,7 +156,7 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
         ProgramCode program = programOf(graph);
         GatewaySession view =
                 new GatewaySession(new Clients(gateway, patient, coordinating), transfer, codec, isInTask);
-        view.encoders = atMost -> encoder(program, atMost);
+        view.encoders = values -> encoder(program, values);
         return view;
     }
 
@@ -165,8 +167,8 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
     }
 
     @Override
-    protected ValueEncoder graphEncoder(int atMost) {
-        return encoders.apply(atMost);
+    protected ValueEncoder graphEncoder(Conventions values) {
+        return encoders.apply(values);
     }
 
     @Override
@@ -232,7 +234,7 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
         CodeSender sender = new CodeSender(gateway);
         List<Class<?>> callers = ProgramOrigin.callers(caller);
         Provenance provenance = provenance(caller);
-        encoders = atMost -> new SendingEncoder(encoder(ProgramCode.NONE, atMost), sender, callers, provenance);
+        encoders = values -> new SendingEncoder(encoder(ProgramCode.NONE, values), sender, callers, provenance);
     }
 
     private Provenance provenance(Class<?> caller) {

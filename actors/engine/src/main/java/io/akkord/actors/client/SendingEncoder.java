@@ -94,11 +94,6 @@ final class SendingEncoder implements ValueEncoder {
     }
 
     @Override
-    public int graphVersion() {
-        return encoder.graphVersion();
-    }
-
-    @Override
     public void requireSameProgram() {
         if (shell != null) {
             shell.requirePacked();
@@ -108,7 +103,7 @@ final class SendingEncoder implements ValueEncoder {
     /** Waits until the cluster has the code. */
     @Override
     public ProgramCode program() {
-        return code().from(provenance).reading(encoder.program().graphVersion());
+        return code().from(provenance);
     }
 
     private ProgramCode code() {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.actors.measure.TransferTally;
 import io.akkord.actors.node.TransferChannel;
 import io.akkord.api.internal.WorkerEnvironment;
-import io.akkord.core.graph.FormatVersion;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.message.WorkerAddress;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.checkpoint.CheckpointStore;
@@ -56,7 +56,7 @@ class RelayTest {
 
     private final List<Worker> all = new ArrayList<>();
     private ValueCodec codec =
-            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(FormatVersion.CURRENT);
+            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(Conventions.DEFAULT);
 
     private final class Worker {
         final String id = "worker-" + all.size();
@@ -160,12 +160,6 @@ class RelayTest {
         all.get(4).holding(1, OTHER);
         assertThat(store.relayCopies().encoded("g", 0)).isEmpty();
         assertThat(store.spilledBytes()).isZero();
-    }
-
-    @Test
-    void aGraphOfTheLastReleaseUsesNoRelays() throws Exception {
-        codec = codec.forGraph(FormatVersion.OLDEST);
-        assertThat(spread(6, ROOMY).sends()).isEqualTo(6);
     }
 
     /** Returns the holder, from which so many workers have fetched in turn. */

@@ -26,7 +26,6 @@ import io.akkord.api.Results;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.internal.ApiAccess;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.StandingGraphs;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.space.RetentionPolicy;
@@ -121,22 +120,6 @@ class PrunedNamesTest {
             check.run();
             return true;
         });
-    }
-
-    @Test
-    void aPrunedNameKeepsTheTaskThatALibraryHasSupersededSince() {
-        Task<Long> former = Task.call(Ops::square, 2L);
-        Task<Long> present = Task.call(Ops::square, 3L).before(GraphFeature.REVISED_LEARNERS, () -> former);
-        session().compute("begun-before", former.withKey("model"));
-
-        assertThatThrownBy(() -> session().compute("begun-before", present.withKey("model")))
-                .as("the history shows that the graph is not of an older version")
-                .hasMessageContaining("already used");
-        prune("begun-before");
-        assertThat(session().compute("begun-before", present.withKey("model"))).isEqualTo(4);
-        assertThat(session().compute("begun-now", present)).isEqualTo(9);
-        assertThatThrownBy(() -> session().compute("begun-before", present.map(Ops::square)))
-                .hasMessageContaining("already used");
     }
 
     @Test

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.core.graph.Conventions;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.value.ValueCodec;
@@ -31,6 +32,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class BoundValuesTest {
+
+    private static final Conventions LENIENT = new Conventions(Optional.empty(), true, true, true);
 
     private static final ClassLoader LOADER = BoundValuesTest.class.getClassLoader();
     private static final String HERE = BoundValuesTest.class.getName();
@@ -91,7 +94,7 @@ class BoundValuesTest {
     }
 
     private static ValueCodec codec(AllowList allowed, Serializers serializers) {
-        return new ValueCodec(allowed, LOADER, loader -> Optional.of(serializers)).forGraph(4);
+        return new ValueCodec(allowed, LOADER, loader -> Optional.of(serializers)).forGraph(Conventions.DEFAULT);
     }
 
     @Test
@@ -187,7 +190,7 @@ class BoundValuesTest {
     void anOlderGraphKeepsItsBytes() {
         ValueCodec unbound = new ValueCodec(AllowList.everything(), LOADER, loader -> Optional.empty());
 
-        assertThat(CODEC.forGraph(3).encode(new Former("tea", 3)))
-                .isEqualTo(unbound.forGraph(3).encode(new Former("tea", 3)));
+        assertThat(CODEC.forGraph(LENIENT).encode(new Former("tea", 3)))
+                .isEqualTo(unbound.forGraph(LENIENT).encode(new Former("tea", 3)));
     }
 }

@@ -11,19 +11,15 @@ import io.akkord.api.Attributes;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.ListedGraph;
-import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.name.RestingGraph;
 import io.akkord.core.protocol.ClientReply;
 import io.akkord.core.protocol.GraphCommand;
-import io.akkord.execution.allow.AllowList;
-import io.akkord.execution.value.ValueCodec;
 import io.akkord.persistence.index.IndexCodec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -72,8 +68,7 @@ class AttributesInTransitTest {
 
     @Test
     void aWorkerGetsAllAttributesOfASubmission() {
-        ProgramCode program =
-                new ProgramCode("", "", List.of(), Attributes.NONE.with(LATER, 7)).reading(FormatVersion.CURRENT);
+        ProgramCode program = new ProgramCode("", "", List.of(), Attributes.NONE.with(LATER, 7));
         CborMessageCodec<ToWorker> codec = new CborMessageCodec<>(ToWorker.class);
 
         ToWorker read = codec.decode(
@@ -88,20 +83,5 @@ class AttributesInTransitTest {
         RestingGraph graph = new RestingGraph(STATUS, 1, 0, Optional.empty(), ListedGraph.Details.UNKNOWN);
 
         assertThat(IndexCodec.resting(STATUS.id(), IndexCodec.encode(graph))).contains(graph);
-    }
-
-    @Test
-    void aStatusThatIsAResultHasTheFormerBytesInAGraphOfVersionThree() {
-        ValueCodec former = new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(3);
-        ValueCodec present = former.forGraph(FormatVersion.CURRENT);
-
-        assertThat(HexFormat.of().formatHex(former.encode(STATUS, "status")))
-                .isEqualTo("310019696f2e616b6b6f72642e6170692e47726170685374617475735593fdb9310015696f2e616b6b6f7264"
-                        + "2e6170692e47726170684964a076e3db0a016730001f696f2e616b6b6f72642e6170692e4772617068537461"
-                        + "747573245374617465000000000752554e4e494e4706020600060006000600060007020600270a4a70617573"
-                        + "656420627920416461204c6f76656c61636520617420313937302d30312d30315430303a30313a30305a3b20"
-                        + "616b6b6f726420726573756d6520636f6e74696e756573206974");
-        assertThat(present.decode(former.encode(STATUS, "status"))).isEqualTo(STATUS.withAttributes(PAUSED));
-        assertThat(present.decode(present.encode(STATUS, "status"))).isEqualTo(STATUS);
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.persistence.index;
 
+import io.akkord.api.Attributes;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.internal.ApiAccess;
@@ -8,7 +9,6 @@ import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.attribute.AttributeCodec;
-import io.akkord.core.graph.FormerFormats;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.name.NameRecord.Output;
@@ -50,12 +50,12 @@ public final class IndexCodec {
         write(out, graph.status());
         write(out.signed(graph.endedMillis()), graph.provenance());
         write(out, graph.details());
-        // Release 0.3 does not read this far.
+
         AttributeCodec.write(out, graph.status().attributes());
         return withChecksum(graph.status().id().key(), 0, out);
     }
 
-    /** Empty if the entry is damaged or of a later format: the graph's history says the same. */
+    /** Empty if the entry is damaged or of another format: the graph's history says the same. */
     public static Optional<RestingGraph> resting(GraphId graph, byte[] entry) {
         try {
             PackedReader in = checked(graph.key(), 0, entry);
@@ -64,8 +64,8 @@ public final class IndexCodec {
             long endedMillis = in.signed();
             Optional<Provenance> provenance = provenance(in);
             ListedGraph.Details details = details(in);
-            return Optional.of(
-                    new RestingGraph(withAttributes(status, in), wakeMillis, endedMillis, provenance, details));
+            return Optional.of(new RestingGraph(
+                    status.withAttributes(AttributeCodec.read(in)), wakeMillis, endedMillis, provenance, details));
         } catch (IllegalArgumentException unreadable) {
             return Optional.empty();
         }
@@ -91,17 +91,15 @@ public final class IndexCodec {
             SubmissionHash content = new SubmissionHash(in.fixedLong(), in.fixedLong());
             Optional<Provenance> provenance = provenance(in);
             Optional<Map<String, Output>> outputs = in.oneByte() == 0 ? Optional.empty() : Optional.of(outputs(in));
-            return new NameRecord(withAttributes(status, in), stored.endedMillis(), content, provenance, outputs);
+            Attributes attributes = in.atEnd() ? Attributes.NONE : AttributeCodec.read(in);
+            return new NameRecord(
+                    status.withAttributes(attributes), stored.endedMillis(), content, provenance, outputs);
         } catch (IllegalArgumentException | SchemaException e) {
             throw new IndexUnusableException(
                     "the record of the name " + stored.key() + " cannot be read: " + e.getMessage()
                             + "; restore the journal from a backup, or free the name with: akkord delete",
                     e);
         }
-    }
-
-    private static GraphStatus withAttributes(GraphStatus status, PackedReader rest) {
-        return rest.atEnd() ? FormerFormats.withAttributes(status) : status.withAttributes(AttributeCodec.read(rest));
     }
 
     private static byte[] withChecksum(String key, long millis, PackedWriter out) {

@@ -1,16 +1,14 @@
 package io.akkord.persistence.schema;
 
+import io.akkord.api.internal.OldData;
 import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.persistence.compat.GraphSubmittedV1;
-import io.akkord.persistence.compat.GraphSubmittedV2;
-import io.akkord.persistence.compat.GraphSubmittedV3;
 
 /**
- * The journal of one graph: every {@link GraphEvent} under its own type name, and older versions of them.
+ * The journal of one graph: every {@link GraphEvent} under its own type name.
  *
  * <p>A new fact is a record and its line in {@code addTo}, in one of the classes below. To change a fact: add a record of the
- * next version beside the old one, move {@code writes} there, move the old one with {@code reads} to the package
- * {@code compat}, and add golden files. Golden files of older versions are never touched.
+ * next version beside the old one, move {@code writes} there, move the old one with {@code reads} to the module
+ * for old data, and add golden files. Golden files of older versions are never touched.
  */
 public final class GraphEventSchema {
 
@@ -33,9 +31,7 @@ public final class GraphEventSchema {
 
     private static SchemaTable<GraphEvent> complete() {
         SchemaTable<GraphEvent> table = withCommonEvents(new SchemaTable<>());
-        GraphSubmittedV1.addTo(table);
-        GraphSubmittedV2.addTo(table);
-        GraphSubmittedV3.addTo(table);
+        OldData.find(OldEvents.class).ifPresent(old -> old.addTo(table));
         CodeFactsV1.addTo(table);
         CallFactsV1.addTo(table);
         LossFactsV1.addTo(table);

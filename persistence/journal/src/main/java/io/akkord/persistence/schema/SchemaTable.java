@@ -1,5 +1,6 @@
 package io.akkord.persistence.schema;
 
+import io.akkord.api.internal.OldData;
 import io.akkord.persistence.schema.cbor.CborBodies;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -108,6 +109,9 @@ public final class SchemaTable<E> implements EventSchema<E> {
                     + " is unknown here; a newer Akkord wrote it: use a release that is at least as new");
         }
         Reader<E> reader = versions.get(stored.version());
+        if (reader == null && stored.version() < versions.firstKey()) {
+            OldData.require(OldEvents.class, "the event " + stored.type());
+        }
         if (reader == null) {
             throw new SchemaException("the event type \"" + stored.type() + "\" has version " + stored.version()
                     + ", and versions " + versions.keySet()

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class GraphProofTest {
 
     /** Four tasks in a row, each with the one before as its input. */
-    private static byte[] chain() {
+    static byte[] chain() {
         OperationSpec step = new OperationSpec(
                 OperationSpec.Kind.CALL, "example.Ops", "step", "(J)J", 6, new byte[0], 0, false, new int[0]);
         return SegmentCodec.encode(new GraphSegment(

@@ -2,8 +2,12 @@ package io.akkord.persistence.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.api.GraphOptions;
 import io.akkord.api.Schedule;
+import io.akkord.api.internal.OldData;
 import io.akkord.core.await.Given;
+import io.akkord.core.graph.OldGraphs;
+import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.Failure;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
@@ -31,8 +35,20 @@ class SnapshotGoldenTest {
 
     /** Never change it: the files hold its state. */
     private static List<GraphEvent> facts() {
-        List<GraphEvent> facts = new ArrayList<>(GraphProofTest.facts().subList(0, 6));
-        facts.removeIf(fact -> fact instanceof GraphEvent.TasksCompleted);
+        byte[] segment =
+                OldData.require(OldGraphs.class, "the test").asHashed(SegmentCodec.decode(GraphProofTest.chain()));
+        List<GraphEvent> facts = new ArrayList<>(List.of(
+                new GraphEvent.EpochStarted(1, "n1", 1),
+                new GraphEvent.WorkerSeen(0, "w0", "n2"),
+                new GraphEvent.GraphPart(0, 0, segment),
+                new GraphEvent.GraphSubmitted(1, SegmentCodec.digest(segment), GraphOptions.DEFAULT, false, 2, 77),
+                new GraphEvent.TasksDispatched(
+                        new int[] {0, 1, 2, 3},
+                        new int[4],
+                        new int[] {1, 1, 1, 1},
+                        new byte[4],
+                        new int[4],
+                        new int[4])));
         facts.add(new GraphEvent.TasksDispatched(
                 new int[] {0, 1}, new int[2], new int[] {1, 1}, new byte[2], new int[2], new int[2]));
         facts.add(GraphProofTest.completed(0, 1));

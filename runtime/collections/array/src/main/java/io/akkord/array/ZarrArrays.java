@@ -1,7 +1,6 @@
 package io.akkord.array;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.array.internal.expr.Lowering;
@@ -14,7 +13,6 @@ import io.akkord.array.internal.store.Zarr;
 import io.akkord.array.internal.store.ZarrMeta;
 import io.akkord.array.internal.store.ZarrShape;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -137,34 +135,12 @@ public final class ZarrArrays {
                 .mapToObj(i -> Task.combine(StagedZarr::write, prefix, Task.literal(chunks.get(i)), tasks.get(i))
                         .effect())
                 .toList();
-        Task<String> saved = Task.combine(
+        return Task.combine(
                         StagedZarr::complete,
                         Task.literal(path),
                         Task.literal(meta),
                         Task.literal(version),
                         Task.gather(parts))
-                .effect();
-        return overwrites
-                ? saved
-                : saved.before(GraphFeature.STAGED_PARTS, () -> saveInPlace(path, meta, version, chunks, tasks));
-    }
-
-    /** Builds the tasks of release 0.3, which write the chunks in place. */
-    private static Task<String> saveInPlace(
-            String path, ZarrMeta meta, int version, List<Zarr.Chunk> chunks, List<Task<Block>> tasks) {
-        Task<String> begun = Task.call(Zarr::begin, path).effect();
-        List<Task<String>> written = new ArrayList<>();
-        for (int i = 0; i < tasks.size(); i++) {
-
-            written.add(Task.combine(Zarr::writeAfter, begun, Task.literal(chunks.get(i)), tasks.get(i))
-                    .effect());
-        }
-        return Task.combine(
-                        ZarrArrays::finish,
-                        Task.literal(path),
-                        Task.literal(meta),
-                        Task.literal(version),
-                        Task.gather(written))
                 .effect();
     }
 

@@ -195,21 +195,6 @@ class SavedOverTest {
     }
 
     @Test
-    void aStoredGraphOfAnEarlierReleaseStillReplaces() {
-        ChunkedArrays arrays = ChunkedArrays.in(session);
-        ChunkedArrays earlier = ChunkedArrays.in(new Version4Session());
-        arrays.writeZarr(numbers(0), folder + "/zarr");
-        arrays.writeNpyStack(numbers(0), folder + "/stack");
-
-        earlier.writeZarr(numbers(50), folder + "/zarr");
-        earlier.writeNpyStack(numbers(50), folder + "/stack");
-
-        assertThat(List.of(arrays.zarr(folder + "/zarr"), arrays.npyStack(folder + "/stack")))
-                .allSatisfy(array ->
-                        assertThat(array.compute(session)).isEqualTo(numbers(50).compute(session)));
-    }
-
-    @Test
     void nothingRemainsOfAnArrayWithOtherAxesOrAttributes() throws IOException {
         ChunkedArrays arrays = ChunkedArrays.in(session).overwrite();
         arrays.writeZarr(numbers(0), folder.toString(), 2);

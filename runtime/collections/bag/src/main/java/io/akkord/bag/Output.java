@@ -1,7 +1,6 @@
 package io.akkord.bag;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.bag.internal.file.InputListing;
 import io.akkord.bag.internal.file.LineWriter;
 import io.akkord.storage.Compression;
@@ -64,8 +63,7 @@ public final class Output {
         return replaced.isEmpty()
                 ? opened
                 : Task.combine(InputListing::requireUnchanged, opened, Task.literal(replaced))
-                        .impure()
-                        .before(GraphFeature.CHECKED_BAG_INPUTS, () -> opened);
+                        .impure();
     }
 
     <T> LineWriter<T> writer(int firstPartition, int partitions) {

@@ -7,9 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Task;
-import io.akkord.bag.internal.file.TextLines;
-import io.akkord.execution.allow.AllowList;
-import io.akkord.execution.value.ValueCodec;
 import io.akkord.storage.Compression;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
@@ -125,12 +122,5 @@ class TextFilesTest extends InlineBags {
         assertThat(failureOf(bags.lines(file)))
                 .hasMessageContainingAll(file + " is not UTF-8 at line 1, character 2", "lines() and its charset");
         assertThat(failureOf(bags.lines(file, UTF_8))).hasMessageContaining("line 1: character 2 is not UTF-8");
-    }
-
-    @Test
-    void utf8ThatWasAskedForIsStoredAsBeforeInGraphsOfOlderClusterVersions() {
-        ValueCodec codec = new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(3);
-
-        assertThat(codec.encode(TextLines.in(UTF_8))).isEqualTo(codec.encode(TextLines.DETECTED));
     }
 }

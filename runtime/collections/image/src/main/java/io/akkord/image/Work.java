@@ -1,7 +1,5 @@
 package io.akkord.image;
 
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.image.raster.ImageStep;
 import java.util.List;
 import java.util.Optional;
@@ -15,11 +13,7 @@ import java.util.Optional;
  * @param keepsDepth whether files are read with up to 16 bits per sample; it is empty in graphs of older cluster
  *     versions, which read the upper 8 bits
  */
-record Work(
-        List<ImageStep> steps,
-        long mostPixels,
-        OnDamage onDamage,
-        @Added(requires = GraphFeature.IMAGE_VALUES) Optional<Boolean> keepsDepth) {
+record Work(List<ImageStep> steps, long mostPixels, OnDamage onDamage, Optional<Boolean> keepsDepth) {
 
     /** Creates a pipeline with an immutable copy of the steps. */
     public Work {

@@ -6,11 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
-import io.akkord.api.internal.GraphFeature;
-import io.akkord.core.graph.FormatVersion;
-import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.inline.InlineSession;
-import io.akkord.execution.value.ValueCodec;
 import io.akkord.image.feature.Feature;
 import io.akkord.image.internal.kernel.Kernel;
 import io.akkord.image.internal.kernel.Picture;
@@ -176,20 +172,6 @@ class ImageBagTest {
     }
 
     @Test
-    void aStoredGraphOfAnEarlierReleaseStillReplaces() throws IOException {
-        write("card/a.png", TestImages.of(8, 6, 3, 1));
-        write("archive/a.png", TestImages.of(10, 6, 3, 2));
-        Path archive = folder.resolve("archive");
-        Session earlier = new Version4Session();
-
-        earlier.compute(Images.files(folder + "/card").saving(archive, "png"));
-        assertThat(Image.read(archive + "/a.png").width()).isEqualTo(8);
-        earlier.compute(
-                Images.of(Map.of("a", Task.literal(Raster.black(4, 4, 3)))).saving(archive, "png"));
-        assertThat(Image.read(archive + "/a.png").width()).isEqualTo(4);
-    }
-
-    @Test
     void anImageUnderAnotherNameIsNotWrittenOverEither() throws IOException {
         write("photos/a.png", TestImages.of(8, 6, 3, 1));
         Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("photos"));
@@ -236,17 +218,10 @@ class ImageBagTest {
     }
 
     @Test
-    void filesKeep16BitsExceptInGraphsOfOlderClusterVersions() throws IOException {
+    void filesKeep16Bits() throws IOException {
         Raster raster = TestImages.of16Bits(30, 20, 1, 1);
         write("cells.tiff", raster);
         String file = folder.resolve("cells.tiff").toString();
         assertThat(session.compute(Images.files(file).rasters()).get(0).value()).isEqualTo(raster);
-
-        for (int version = FormatVersion.OLDEST; version <= FormatVersion.CURRENT; version++) {
-            ValueCodec codec = new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(version);
-            Work stored = (Work) codec.decode(codec.encode(new Work(List.of(), 1000, OnDamage.FAIL)));
-            assertThat(ImageTasks.rasterOfFile(stored, file).value())
-                    .isEqualTo(GraphFeature.IMAGE_VALUES.isIn(version) ? raster : TestImages.of(30, 20, 1, 1));
-        }
     }
 }

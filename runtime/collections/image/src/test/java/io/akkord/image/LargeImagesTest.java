@@ -222,18 +222,6 @@ class LargeImagesTest {
     }
 
     @Test
-    void aStoredGraphOfAnEarlierReleaseStillReplaces() {
-        Path file = folder.resolve("scan.tif");
-        Session earlier = new Version4Session();
-        for (int side : new int[] {4, 6}) {
-            earlier.compute(LargeImages.saving(
-                    Create.full(Chunks.regular(new long[] {side, side}, side), DType.INT, 7), file));
-        }
-
-        assertThat(LargeImages.open(file, 64).shape()).containsExactly(6, 6);
-    }
-
-    @Test
     void partsOfAnotherImageAreNotMixedIn() throws IOException {
         TiffParts parts = new TiffParts(folder.resolve("scan.tif").toString(), 2048, 10, 1);
         List<Integer> written = writeParts(parts);

@@ -1,7 +1,6 @@
 package io.akkord.learn;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
@@ -109,13 +108,9 @@ public final class ImageData {
     private Task<ImageFiles.Decoded> decoded(Optional<Task<Transform>> network, List<ImageFiles.Labelled> batch) {
         boolean skips = onDamage.isPresent();
         if (network.isEmpty()) {
-            return Task.call(ImageFiles::pixelsOf, pixels, batch, skips)
-                    .before(GraphFeature.IMAGE_VALUES, () -> Task.call(ImageFiles::decode, pixels, batch, skips));
+            return Task.call(ImageFiles::pixelsOf, pixels, batch, skips);
         }
-        return Task.combine(ImageFiles::embeddingsOf, network.get(), Task.literal(batch), Task.literal(skips))
-                .before(
-                        GraphFeature.IMAGE_VALUES,
-                        () -> Task.combine(ImageFiles::embed, network.get(), Task.literal(batch), Task.literal(skips)));
+        return Task.combine(ImageFiles::embeddingsOf, network.get(), Task.literal(batch), Task.literal(skips));
     }
 
     private Dataset stored(Target target, Function<StoredFile, String> label) {

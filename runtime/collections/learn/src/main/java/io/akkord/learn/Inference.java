@@ -3,7 +3,6 @@ package io.akkord.learn;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.Recorded;
 import io.akkord.array.Chunked;
 import io.akkord.array.Chunks;
@@ -38,7 +37,6 @@ import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.engine.Rows;
 import io.akkord.table.internal.query.Query;
 import io.akkord.table.internal.source.TableFacts;
-import io.akkord.table.internal.value.GivenRows;
 import io.akkord.table.internal.value.TypeInference;
 import io.akkord.table.schema.Column;
 import java.util.ArrayList;
@@ -61,8 +59,6 @@ import java.util.stream.Stream;
 public final class Inference {
 
     private static final String KEY = "model";
-
-    private record ImageFile(String file) {}
 
     private final Session session;
     private final Task<Model> model;
@@ -240,12 +236,7 @@ public final class Inference {
         List<Task<Partition>> partitions = new ArrayList<>();
         for (List<StoredFile> batch :
                 ImageFiles.batches(images, Pixels.of(layout).layout(), Slices.USUAL_BYTES)) {
-            Task<Partition> task =
-                    Task.combine(ImagePredictions::ofFiles, Task.literal(rows), model, Task.literal(batch));
-            partitions.add(
-                    onDamage == OnDamage.FAIL
-                            ? task.before(GraphFeature.IMAGE_VALUES, () -> withEightBits(rows.predicted(), batch))
-                            : task);
+            partitions.add(Task.combine(ImagePredictions::ofFiles, Task.literal(rows), model, Task.literal(batch)));
         }
         return ImageTable.of(Tables.in(session), rows.columns(), partitions);
     }
@@ -270,18 +261,6 @@ public final class Inference {
     private ImagePredictions imageRows() {
         Pixels.of(layout);
         return new ImagePredictions(columnsAfter(List.of(ImageTable.FILE)), onDamage);
-    }
-
-    /** Returns the task that release 0.3 built for these files. */
-    private Task<Partition> withEightBits(PredictionColumns columns, List<StoredFile> batch) {
-        List<ImageFile> names =
-                batch.stream().map(image -> new ImageFile(image.url())).toList();
-        return Task.combine(
-                PredictionColumns::beside,
-                Task.literal(columns),
-                Task.<Partition>literal(
-                        GivenRows.of(names, columns.before(), Long.MAX_VALUE).get(0)),
-                Task.combine(ImageFiles::predict, model, Task.literal(batch)));
     }
 
     private Chunked byRows(Chunked array) {

@@ -1,6 +1,5 @@
 package io.akkord.stream;
 
-import io.akkord.api.internal.Added;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -38,8 +37,8 @@ public record StreamStatus(
         Optional<String> message,
         long stateBytes,
         long losses,
-        @Added Optional<Long> held,
-        @Added Optional<String> heldBy) {
+        Optional<Long> held,
+        Optional<String> heldBy) {
 
     /** Creates a status in which no record is held back. */
     public StreamStatus(

@@ -6,9 +6,6 @@ import java.time.Instant;
 /** Lists the attributes of submissions, statuses and refusals that are not public. */
 public final class AttributeKeys {
 
-    /** The version in which a graph was submitted. It is not set for the oldest one. */
-    public static final Key<Integer> READER_VERSION = new Key<>("reader-version", Integer::valueOf);
-
     public static final Key<String> OWNER = text("owner");
     public static final Key<String> PROGRAM = text("program");
 

@@ -76,12 +76,12 @@ final class SignalIds {
         }
     }
 
-    void readFrom(PackedReader in, boolean withArrivals) {
-        forgottenUntil = withArrivals ? in.signed() : 0;
+    void readFrom(PackedReader in) {
+        forgottenUntil = in.signed();
         for (int n = in.unsignedInt(); n > 0; n--) {
             long id = in.fixedLong();
             add(id);
-            if (withArrivals && in.oneByte() == 1) {
+            if (in.oneByte() == 1) {
                 mayForget(id, in.signed());
             }
         }

@@ -24,13 +24,6 @@ import java.util.stream.Stream;
 /** The truth about what has come into one graph from outside, and about its timers. Changed by events only; one writer. */
 public final class WaitTable {
 
-    /** The stored forms of a table, each of which adds to the one before it. */
-    public enum Format {
-        PLAIN,
-        WITH_TYPES,
-        WITH_RUNS
-    }
-
     /**
      * @param types of a signal, as in {@link WaitRules#fits}
      * @param run the encoded tasks of the run that a signal starts if it stays unread, or nothing
@@ -53,9 +46,6 @@ public final class WaitTable {
     private static final Value NOTHING = new Value(Given.NOTHING, List.of(), NO_RUN, 0);
 
     private static final int NAMED = 5;
-
-    /** Older formats do not store when a held signal arrived, so there it counts as older than all unread ones. */
-    private static final long FIRST_HELD = Long.MIN_VALUE;
 
     private final CompiledGraph graph;
     private final Map<Integer, Long> dueMillis = new TreeMap<>();
@@ -336,7 +326,7 @@ public final class WaitTable {
         taken.forEach(
                 (task, value) -> write(out.unsigned(task), holdsSignal(task) ? ranked(value, order) : value.at(0)));
         out.unsigned(untaken);
-        // Older formats store the order of arrival only as the order of this list.
+
         signals.entrySet().stream()
                 .flatMap(named -> named.getValue().stream().map(value -> Map.entry(named.getKey(), value)))
                 .sorted(Comparator.comparingLong(named -> named.getValue().arrival()))
@@ -357,7 +347,7 @@ public final class WaitTable {
     }
 
     /** Makes an empty table the one that was written. */
-    public void readFrom(PackedReader in, Format format) {
+    public void readFrom(PackedReader in) {
         for (int n = in.unsignedInt(); n > 0; n--) {
             dueMillis.put(in.unsignedInt(), in.signed());
         }
@@ -366,23 +356,18 @@ public final class WaitTable {
             if (task >= graph.taskCount()) {
                 throw new IllegalArgumentException("a value is held by task " + task + " of " + graph.taskCount());
             }
-            Value value = read(in, format);
-            taken.put(task, format == Format.WITH_RUNS ? value : value.at(FIRST_HELD + task));
+            taken.put(task, read(in));
         }
         for (int n = in.unsignedInt(); n > 0; n--) {
-            keptAs(in.text()).add(read(in, format));
+            keptAs(in.text()).add(read(in));
         }
-        signalIds.readFrom(in, format == Format.WITH_RUNS);
+        signalIds.readFrom(in);
     }
 
-    private Value read(PackedReader in, Format format) {
+    private Value read(PackedReader in) {
         Given given = noted(Given.readFrom(in));
-        List<String> types = Stream.generate(in::text)
-                .limit(format == Format.PLAIN ? 0 : in.unsignedInt())
-                .toList();
-        Value value = format == Format.WITH_RUNS
-                ? new Value(given, types, in.bytes(), in.unsigned())
-                : new Value(given, types, NO_RUN, arrivals);
+        List<String> types = Stream.generate(in::text).limit(in.unsignedInt()).toList();
+        Value value = new Value(given, types, in.bytes(), in.unsigned());
         arrivals = Math.max(arrivals, value.arrival() + 1);
         return value;
     }

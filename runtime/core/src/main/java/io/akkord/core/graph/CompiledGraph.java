@@ -1,7 +1,6 @@
 package io.akkord.core.graph;
 
 import io.akkord.api.TaskOptions;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.Redaction;
 import io.akkord.core.collection.IntColumn;
 import io.akkord.core.collection.IntMap;
@@ -283,16 +282,11 @@ public final class CompiledGraph {
         return row >= 0 ? keys.text(row) : derivedName(operation(task)) + "#" + task;
     }
 
-    /**
-     * The key that a failure names. A workflow may have passed it on to a step, so the graphs of earlier releases keep the name "fused";
-     * otherwise their replays would diverge.
-     */
+    /** The key that a failure names. A workflow may have passed it on to a step, so it must be the same in each replay. */
     public String keyInFailure(int task) {
-        return hasKey(task) || GraphFeature.READABLE_KEYS.isIn(program().graphVersion()) ? key(task) : formerKey(task);
-    }
-
-    private String formerKey(int task) {
-        return operation(task).displayName() + "#" + task;
+        return hasKey(task) || program().conventions().namesFusedSteps()
+                ? key(task)
+                : operation(task).displayName() + "#" + task;
     }
 
     /** A fused chain is named by its first and last operation, such as {@code Logs.read..Logs.count}. */
@@ -337,8 +331,8 @@ public final class CompiledGraph {
         if (task >= taskCount() || hasKey(task)) {
             return -1;
         }
-        // Earlier releases call each fused chain "fused".
-        return key(task).equals(key) || key.equals(formerKey(task)) ? task : -1;
+
+        return key(task).equals(key) || key.equals(keyInFailure(task)) ? task : -1;
     }
 
     /**

@@ -3,9 +3,6 @@ package io.akkord.core.graph;
 /** The version of stored data and of the protocol. Nodes and clients of one cluster all have the same. */
 public final class FormatVersion {
 
-    /** That of the graphs of releases 0.1 and 0.2, which name none. */
-    public static final int OLDEST = 2;
-
     /** The only one that this build speaks, and in which it submits graphs and keeps journals. */
     public static final int CURRENT = 5;
 

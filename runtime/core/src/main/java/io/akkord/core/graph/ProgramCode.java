@@ -33,10 +33,6 @@ public record ProgramCode(String hash, String whyNotSent, List<ClassVersion> cla
     public ProgramCode {
         whyNotSent = UnicodeText.replaceLoneSurrogates(whyNotSent);
         classes = List.copyOf(classes);
-        // Whoever decodes a program is told of a malformed version, instead of whoever runs it.
-        if (attributes.get(AttributeKeys.READER_VERSION).orElse(FormatVersion.OLDEST) < FormatVersion.OLDEST) {
-            throw new IllegalArgumentException("a program names a reader's version below " + FormatVersion.OLDEST);
-        }
     }
 
     public ProgramCode(String hash, String whyNotSent, List<ClassVersion> classes) {
@@ -47,17 +43,12 @@ public record ProgramCode(String hash, String whyNotSent, List<ClassVersion> cla
         return new ProgramCode(hash, whyNotSent, classes, others);
     }
 
-    /**
-     * The same program in a graph of this {@link FormatVersion}, which selects the formats of its results and failures.
-     */
-    public ProgramCode reading(int version) {
-        if (version == graphVersion()) {
-            return this;
-        }
-        return with(
-                version > FormatVersion.OLDEST
-                        ? attributes.with(AttributeKeys.READER_VERSION, version)
-                        : attributes.without(AttributeKeys.READER_VERSION));
+    public Conventions conventions() {
+        return Conventions.of(attributes);
+    }
+
+    public ProgramCode following(Conventions conventions) {
+        return conventions.equals(conventions()) ? this : with(conventions.writeTo(attributes));
     }
 
     /** Another version of the same program. Its fingerprints are not known without looking into the jars. */
@@ -67,11 +58,6 @@ public record ProgramCode(String hash, String whyNotSent, List<ClassVersion> cla
                 whyNotSent,
                 classes.stream().map(each -> new ClassVersion(each.name(), 0)).toList(),
                 attributes);
-    }
-
-    /** See {@link #reading}. */
-    public int graphVersion() {
-        return attributes.get(AttributeKeys.READER_VERSION).orElse(FormatVersion.OLDEST);
     }
 
     public ProgramCode from(Provenance client) {
@@ -140,12 +126,11 @@ public record ProgramCode(String hash, String whyNotSent, List<ClassVersion> cla
         out.text(version.name()).fixedLong(version.fingerprint());
     }
 
-    static ProgramCode read(PackedReader in, boolean hasAttributes) {
-        String hash = in.text();
-        String text = in.text();
-        List<ClassVersion> classes = SegmentCodec.readList(in, row -> new ClassVersion(row.text(), row.fixedLong()));
-        return hasAttributes
-                ? new ProgramCode(hash, text, classes, AttributeCodec.read(in))
-                : new FormerFormats.Program(hash, text, classes).current();
+    public static ProgramCode read(PackedReader in) {
+        return new ProgramCode(in.text(), in.text(), readClasses(in), AttributeCodec.read(in));
+    }
+
+    public static List<ClassVersion> readClasses(PackedReader in) {
+        return SegmentCodec.readList(in, row -> new ClassVersion(row.text(), row.fixedLong()));
     }
 }

@@ -1,6 +1,6 @@
 package io.akkord.core.graph;
 
-import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.OldData;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.ArrayList;
@@ -12,36 +12,19 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
 /**
- * Segments as bytes, as they travel and are journaled: a version byte, then the fields in their order as variable-length
+ * Segments as bytes, as they travel and are journaled: a format byte, then the fields in their order as variable-length
  * numbers and differences. A task of a regular graph takes about six bytes and its literals. What is decoded was checked
  * by {@link SegmentCheck}: a damaged or hostile segment is refused here and not met later.
  */
 public final class SegmentCodec {
 
-    private static final int VERSION = 8;
-
-    /** A segment is written in the oldest version that knows all that it uses: its digest is still the same. */
-    private static final int WITHOUT_ATTRIBUTES = 7;
-
-    private static final int WITHOUT_MERGED = 6;
-
-    static final int WITHOUT_PARTS = 5;
-
-    static final int WITHOUT_PROGRAM_AND_TYPES = 4;
-
-    private static final int WITHOUT_GROWTH = 3;
-
-    private static final int WITHOUT_EFFECTS = 2;
-
-    /** Segments of this and later versions can be read. */
-    private static final int OLDEST = 1;
+    private static final int FORMAT = 9;
 
     private SegmentCodec() {}
 
     public static byte[] encode(GraphSegment segment) {
         PackedWriter out = new PackedWriter();
-        int version = versionOf(segment);
-        out.oneByte(version).unsigned(segment.firstTask());
+        out.oneByte(FORMAT).unsigned(segment.firstTask());
         out.ints(segment.inputOffsets()).ints(segment.inputs());
         out.ints(segment.operations()).unsigned(segment.firstOperation());
         writeList(out, segment.operationTable(), TableCodec::write);
@@ -52,52 +35,7 @@ public final class SegmentCodec {
         writeList(out, segment.keys(), PackedWriter::text);
         out.ints(segment.outputs());
         writeList(out, segment.outputNames(), PackedWriter::text);
-        if (version > WITHOUT_PARTS) {
-            out.ints(segment.inputParts());
-        }
-        if (version > WITHOUT_MERGED) {
-            out.ints(segment.merged());
-        }
-        return out.toBytes();
-    }
-
-    private static int versionOf(GraphSegment segment) {
-        int version = segment.merged().length > 0
-                ? WITHOUT_ATTRIBUTES
-                : segment.inputParts().length > 0 ? WITHOUT_MERGED : WITHOUT_EFFECTS;
-        for (OperationSpec row : segment.operationTable()) {
-            version = Math.max(version, versionOf(row));
-        }
-        for (TaskOptions row : segment.optionsTable()) {
-            version = Math.max(version, versionOf(row));
-        }
-        return version;
-    }
-
-    private static int versionOf(OperationSpec row) {
-        if (row.namesProgram()) {
-            return VERSION;
-        }
-        if (row.kind().chooses()
-                || row.kind() == OperationSpec.Kind.EXCHANGE
-                || row.kind() == OperationSpec.Kind.GROW_FROM_PARTS) {
-            return WITHOUT_ATTRIBUTES;
-        }
-        if (row.kind() == OperationSpec.Kind.AWAIT) {
-            return WITHOUT_MERGED;
-        }
-
-        return row.kind() == OperationSpec.Kind.GROW ? WITHOUT_PROGRAM_AND_TYPES : WITHOUT_EFFECTS;
-    }
-
-    private static int versionOf(TaskOptions row) {
-        if (TableCodec.hasLimits(row)) {
-            return WITHOUT_MERGED;
-        }
-        if (TableCodec.retriesByType(row)) {
-            return WITHOUT_PARTS;
-        }
-        return row.effect() ? WITHOUT_GROWTH : WITHOUT_EFFECTS;
+        return out.ints(segment.inputParts()).ints(segment.merged()).toBytes();
     }
 
     /**
@@ -117,12 +55,21 @@ public final class SegmentCodec {
      */
     public static GraphSegment decodeToAppend(byte[] encoded) {
         PackedReader in = new PackedReader(encoded);
-        int version = in.oneByte();
-        if (version < OLDEST || version > VERSION) {
-            throw new IllegalArgumentException(
-                    "a segment of format " + version + "; this build reads " + OLDEST + " to " + VERSION);
+        int format = in.oneByte();
+        if (format < 1 || format > FORMAT) {
+            throw new IllegalArgumentException("a segment of format " + format + "; this build has " + FORMAT);
         }
-        GraphSegment segment = new GraphSegment(
+        GraphSegment segment = format == FORMAT
+                ? read(in)
+                : OldData.require(OldGraphs.class, "the graph").readSegment(format, in);
+        if (!in.atEnd()) {
+            throw new IllegalArgumentException("the segment has trailing bytes");
+        }
+        return segment;
+    }
+
+    private static GraphSegment read(PackedReader in) {
+        return new GraphSegment(
                 in.unsignedInt(),
                 in.ints(),
                 in.ints(),
@@ -131,19 +78,15 @@ public final class SegmentCodec {
                 readList(in, TableCodec::readOperation),
                 in.ints(),
                 in.unsignedInt(),
-                readList(in, row -> TableCodec.readOptions(row, version)),
+                readList(in, TableCodec::readOptions),
                 in.ints(),
                 in.bytes(),
                 in.ints(),
                 readList(in, PackedReader::text),
                 in.ints(),
                 readList(in, PackedReader::text),
-                version > WITHOUT_PARTS ? in.ints() : PartColumn.NONE,
-                version > WITHOUT_MERGED ? in.ints() : new int[0]);
-        if (!in.atEnd()) {
-            throw new IllegalArgumentException("the segment has trailing bytes");
-        }
-        return segment;
+                in.ints(),
+                in.ints());
     }
 
     /** The pieces, in order, each of {@code maxBytes} but the last, which may be shorter. */
@@ -189,7 +132,7 @@ public final class SegmentCodec {
         list.forEach(entry -> write.accept(out, entry));
     }
 
-    static <T> List<T> readList(PackedReader in, Function<PackedReader, T> read) {
+    public static <T> List<T> readList(PackedReader in, Function<PackedReader, T> read) {
         List<T> list = new ArrayList<>();
         for (int left = in.unsignedInt(); left > 0; left--) {
             list.add(read.apply(in));

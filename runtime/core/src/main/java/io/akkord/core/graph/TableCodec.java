@@ -17,10 +17,7 @@ public final class TableCodec {
 
     private static final OperationSpec.Kind[] KINDS = OperationSpec.Kind.values();
     /** Added to the kind of an operation that is followed by its program. */
-    private static final int WITH_PROGRAM = 64;
-
-    /** Added as well if the program is followed by its attributes. */
-    private static final int WITH_ATTRIBUTES = 128;
+    private static final int WITH_PROGRAM = 192;
 
     private static final int IMPURE = 1;
     private static final int EFFECT = 2;
@@ -37,7 +34,7 @@ public final class TableCodec {
     private TableCodec() {}
 
     public static void write(PackedWriter out, OperationSpec spec) {
-        out.unsigned(spec.kind().ordinal() | (spec.namesProgram() ? WITH_PROGRAM | WITH_ATTRIBUTES : 0))
+        out.unsigned(spec.kind().ordinal() | (spec.namesProgram() ? WITH_PROGRAM : 0))
                 .text(spec.className())
                 .text(spec.methodName())
                 .text(spec.signature())
@@ -53,9 +50,14 @@ public final class TableCodec {
 
     public static OperationSpec readOperation(PackedReader in) {
         int number = in.unsignedInt();
-        int kind = number & ~(WITH_PROGRAM | WITH_ATTRIBUTES);
+        OperationSpec operation = readOperation(number & ~WITH_PROGRAM, in);
+        return (number & WITH_PROGRAM) == 0 ? operation : operation.withProgram(ProgramCode.read(in));
+    }
+
+    /** Reads what stands between the kind of an operation and its program. */
+    public static OperationSpec readOperation(int kind, PackedReader in) {
         if (kind >= KINDS.length) {
-            throw new IllegalArgumentException("no kind of operation has the number " + number);
+            throw new IllegalArgumentException("no kind of operation has the number " + kind);
         }
         return new OperationSpec(
                 KINDS[kind],
@@ -66,8 +68,7 @@ public final class TableCodec {
                 in.bytes(),
                 in.fixedLong(),
                 readFlag(in),
-                in.ints(),
-                kind == number ? ProgramCode.NONE : ProgramCode.read(in, (number & WITH_ATTRIBUTES) != 0));
+                in.ints());
     }
 
     public static void write(PackedWriter out, TaskOptions options) {
@@ -100,9 +101,13 @@ public final class TableCodec {
         options.expectedBytes().ifPresent(out::unsigned);
     }
 
-    /** A row as a segment of that version has it: version 1 knows no expectations, version 2 no effects. */
-    static TaskOptions readOptions(PackedReader in, int version) {
-        RetryPolicy retry = readRetry(in, version);
+    public static TaskOptions readOptions(PackedReader in) {
+        return readOptions(in, in);
+    }
+
+    /** Reads a row whose expected run time and size, which come last, are in another place. */
+    public static TaskOptions readOptions(PackedReader in, PackedReader expectations) {
+        RetryPolicy retry = readRetry(in);
         Optional<Duration> deadline = readFlag(in) ? Optional.of(readDuration(in)) : Optional.empty();
         int priority = Math.toIntExact(within(in.signed(), Integer.MIN_VALUE, Integer.MAX_VALUE, "priority"));
         Map<String, Integer> resources = readResources(in);
@@ -110,9 +115,8 @@ public final class TableCodec {
         Optional<String> node = readName(in);
         Optional<String> role = readName(in);
         int flag = in.unsignedInt();
-        boolean limited = version > SegmentCodec.WITHOUT_PARTS && (flag & WITH_LIMITS) != 0;
-        long purity = within(
-                limited ? flag - WITH_LIMITS : flag, 0, version > 2 ? EFFECT : IMPURE, "the flag of impure tasks");
+        boolean limited = (flag & WITH_LIMITS) != 0;
+        long purity = within(limited ? flag - WITH_LIMITS : flag, 0, EFFECT, "the flag of impure tasks");
         List<Limit> limits = limited ? SegmentCodec.readList(in, TableCodec::readLimit) : List.of();
         return new TaskOptions(
                 retry,
@@ -123,13 +127,13 @@ public final class TableCodec {
                 node,
                 role,
                 purity > 0,
-                version > 1 && readFlag(in) ? Optional.of(readDuration(in)) : Optional.empty(),
-                version > 1 && readFlag(in) ? OptionalLong.of(in.unsigned()) : OptionalLong.empty(),
+                readFlag(expectations) ? Optional.of(readDuration(expectations)) : Optional.empty(),
+                readFlag(expectations) ? OptionalLong.of(expectations.unsigned()) : OptionalLong.empty(),
                 purity == EFFECT,
                 limits);
     }
 
-    static boolean hasLimits(TaskOptions options) {
+    private static boolean hasLimits(TaskOptions options) {
         return !options.limits().isEmpty();
     }
 
@@ -141,14 +145,14 @@ public final class TableCodec {
         return new Limit(in.text(), in.unsignedInt(), readDuration(in));
     }
 
-    static boolean retriesByType(TaskOptions options) {
+    private static boolean retriesByType(TaskOptions options) {
         return !options.retry().onlyTypes().isEmpty()
                 || !options.retry().exceptTypes().isEmpty();
     }
 
-    private static RetryPolicy readRetry(PackedReader in, int version) {
+    private static RetryPolicy readRetry(PackedReader in) {
         int first = in.unsignedInt();
-        boolean byType = first == BY_TYPE && version > SegmentCodec.WITHOUT_PROGRAM_AND_TYPES;
+        boolean byType = first == BY_TYPE;
         List<String> only = byType ? SegmentCodec.readList(in, PackedReader::text) : List.of();
         List<String> except = byType ? SegmentCodec.readList(in, PackedReader::text) : List.of();
         return new RetryPolicy(

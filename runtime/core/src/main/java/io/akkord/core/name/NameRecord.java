@@ -145,7 +145,7 @@ public record NameRecord(
     /** Why this encoded segment cannot be submitted under the name; empty if it asks for the same work. */
     public Optional<String> refusalOf(byte[] segment) {
         try {
-            return content.matches(SubmissionHash.of(SegmentCodec.decode(segment)))
+            return content.matches(SegmentCodec.decode(segment))
                     ? Optional.empty()
                     : Optional.of("the name is already used by a different graph, which ended at "
                             + Instant.ofEpochMilli(endedMillis)

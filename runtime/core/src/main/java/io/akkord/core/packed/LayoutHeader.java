@@ -3,8 +3,8 @@ package io.akkord.core.packed;
 import java.util.Arrays;
 
 /**
- * The layouts in front of an encoded literal, captured argument or signal. They name the components of its records, and what follows
- * them has the bytes that older builds write. They are no part of a graph's content.
+ * The layouts in front of an encoded literal, captured argument or signal. They name the components of its records, and are no
+ * part of a graph's content.
  */
 public final class LayoutHeader {
     /** The first byte of a layout. Its length and its bytes follow. */

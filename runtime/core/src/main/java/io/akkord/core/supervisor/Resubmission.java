@@ -72,7 +72,7 @@ final class Resubmission {
             return new SubmissionReply.Refused("the graph is malformed: " + malformed.getMessage());
         }
         if (state.inheritance().hasEarlierRuns()
-                && SubmissionHash.ofFirstRun(state).matches(SubmissionHash.of(given))) {
+                && SubmissionHash.ofFirstRun(state).matches(given)) {
             return SubmissionReply.TAKEN;
         }
         List<GraphSegment> sent = state.submission().segments();

@@ -1,18 +1,19 @@
 package io.akkord.core.supervisor;
 
+import io.akkord.api.internal.OldData;
 import io.akkord.core.await.Inheritance;
 import io.akkord.core.graph.CapturedValues;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.LiteralBlock;
+import io.akkord.core.graph.OldGraphs;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.packed.LayoutHeader;
+import io.akkord.core.packed.Sha256;
 import io.akkord.core.supervisor.state.GraphView;
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -26,11 +27,15 @@ import java.util.function.Predicate;
 public record SubmissionHash(long byNames, long byInstructions) {
 
     public static SubmissionHash of(GraphSegment segment) {
-        long byNames = hash(segment, row -> false);
+        return of(segment, SegmentCodec::encode);
+    }
+
+    private static SubmissionHash of(GraphSegment segment, Function<GraphSegment, byte[]> format) {
+        long byNames = Sha256.prefix(format.apply(bare(segment, row -> false)));
         return new SubmissionHash(
                 byNames,
                 segment.operationTable().stream().anyMatch(SubmissionHash::hasKnownInstructions)
-                        ? hash(segment, SubmissionHash::hasKnownInstructions)
+                        ? Sha256.prefix(format.apply(bare(segment, SubmissionHash::hasKnownInstructions)))
                         : byNames);
     }
 
@@ -42,8 +47,15 @@ public record SubmissionHash(long byNames, long byInstructions) {
                 : of(state.submission().segments().get(0));
     }
 
-    /** Whether both ask for the same work. */
-    public boolean matches(SubmissionHash other) {
+    /** Whether a segment asks for the work of this hash, whichever release has computed it. */
+    public boolean matches(GraphSegment segment) {
+        return matches(of(segment))
+                || OldData.find(OldGraphs.class)
+                        .filter(old -> matches(of(segment, old::asHashed)))
+                        .isPresent();
+    }
+
+    private boolean matches(SubmissionHash other) {
         return byNames == other.byNames || byInstructions == other.byInstructions;
     }
 
@@ -51,14 +63,14 @@ public record SubmissionHash(long byNames, long byInstructions) {
         return row.lambda() && CodeFingerprint.is(row.fingerprint());
     }
 
-    private static long hash(GraphSegment segment, Predicate<OperationSpec> byInstructions) {
+    private static GraphSegment bare(GraphSegment segment, Predicate<OperationSpec> byInstructions) {
         int[] offsets = new int[segment.taskCount() + 1];
         ByteArrayOutputStream literals = new ByteArrayOutputStream();
         for (int task = 0; task < segment.taskCount(); task++) {
             literals.writeBytes(withoutLayouts(segment.literalsOf(task)));
             offsets[task + 1] = literals.size();
         }
-        GraphSegment bare = new GraphSegment(
+        return new GraphSegment(
                 segment.firstTask(),
                 segment.inputOffsets(),
                 segment.inputs(),
@@ -78,15 +90,9 @@ public record SubmissionHash(long byNames, long byInstructions) {
                 segment.outputNames(),
                 segment.inputParts(),
                 new int[0]);
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(SegmentCodec.encode(bare)))
-                    .getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
     }
 
-    /** Whether a value has layouts depends on the version of its graph. */
+    /** The names of members are no part of the content. */
     private static byte[] withoutLayouts(byte[] literals) {
         return LiteralBlock.encode(LiteralBlock.decode(literals).stream()
                 .map(entry -> new LiteralBlock.Entry(entry.step(), entry.position(), LayoutHeader.strip(entry.value())))

@@ -21,7 +21,7 @@ class SignalIdsTest {
         PackedWriter out = new PackedWriter();
         ids.writeTo(out);
         SignalIds restored = new SignalIds();
-        restored.readFrom(new PackedReader(out.toBytes()), true);
+        restored.readFrom(new PackedReader(out.toBytes()));
         SignalIds next = new SignalIds();
         restored.passOn(next, latest);
         return LongStream.range(0, 10).filter(next::contains).boxed().toList();

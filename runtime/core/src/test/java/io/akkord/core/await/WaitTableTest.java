@@ -15,7 +15,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class WaitTableTest {
-    private static final WaitTable.Format NEWEST = WaitTable.Format.WITH_RUNS;
 
     /** Task 0 waits for the signal "a", and task 1 for "b". */
     private final CompiledGraph graph = CompiledGraph.of(new GraphCompiler(
@@ -39,7 +38,7 @@ class WaitTableTest {
 
     private WaitTable restored(WaitTable table) {
         WaitTable copy = new WaitTable(graph);
-        copy.readFrom(new PackedReader(bytes(table)), NEWEST);
+        copy.readFrom(new PackedReader(bytes(table)));
         return copy;
     }
 
@@ -74,7 +73,7 @@ class WaitTableTest {
         PackedReader stored = new PackedReader(bytes(table));
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new WaitTable(new CompiledGraph()).readFrom(stored, NEWEST))
+                .isThrownBy(() -> new WaitTable(new CompiledGraph()).readFrom(stored))
                 .withMessageContaining("task 0 of 0");
     }
 }

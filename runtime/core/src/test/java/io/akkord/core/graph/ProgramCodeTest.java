@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.Attributes;
 import io.akkord.api.TaskOptions;
-import io.akkord.api.internal.QueryLabel;
-import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ProgramCodeTest {
@@ -41,10 +40,6 @@ class ProgramCodeTest {
         TableCodec.write(out, OperationSpec.GATHERING.withProgram(PROGRAM));
 
         assertThat(HexFormat.of().formatHex(out.toBytes())).isEqualTo("c201" + program + "00");
-        assertThat(TableCodec.readOperation(new PackedReader(HexFormat.of().parseHex("42" + program)))
-                        .program())
-                .as("as release 0.2 has stored it")
-                .isEqualTo(PROGRAM);
     }
 
     @Test
@@ -62,25 +57,9 @@ class ProgramCodeTest {
     }
 
     @Test
-    void theAttributesAreRecoveredFromTheTextThatAnEarlierReleaseHasStored() {
-        ProgramCode program = new ProgramCode("", "too large", List.of())
-                .from(new Provenance("ada", "my.Main"))
-                .forQuery(new QueryLabel("q1", "plan", "select 1"))
-                .inTrace("00-ab")
-                .reading(3);
-        FormerFormats.Program former = new FormerFormats.Program(
-                "",
-                "Query q1 plan c2VsZWN0IDE=\ntoo large\nTrace context: 00-ab\nSubmitted by ada with my.Main",
-                List.of(new ProgramCode.ClassVersion("", 3)));
-
-        assertThat(former.current()).isEqualTo(program);
-        assertThat(stored(program)).isEqualTo(program);
-    }
-
-    @Test
     void anUnknownAttributeIsPassedOnAndNoTextIsMistakenForOne() {
         Attributes later = new Attributes(Map.of("of-a-later-release", "7"));
-        ProgramCode program = new ProgramCode("", "bad jar\nSubmitted by eve with Other", List.of(), later).reading(4);
+        ProgramCode program = new ProgramCode("", "bad jar\nSubmitted by eve with Other", List.of(), later);
 
         assertThat(stored(program)).isEqualTo(program);
         assertThat(stored(program).provenance()).isEmpty();
@@ -91,5 +70,15 @@ class ProgramCodeTest {
     private static ProgramCode stored(ProgramCode program) {
         return SegmentCodec.decode(SegmentCodec.encode(PLAIN.withProgram(program)))
                 .program();
+    }
+
+    @Test
+    void conventionsAreStoredOnlyIfTheyDifferFromTheDefaults() {
+        Conventions old = new Conventions(Optional.of("0.2"), true, false, false);
+        ProgramCode program = ProgramCode.NONE.following(old);
+
+        assertThat(stored(program).conventions()).isEqualTo(old);
+        assertThat(program.following(Conventions.DEFAULT)).isEqualTo(ProgramCode.NONE);
+        assertThat(old.inherited()).isEqualTo(new Conventions(Optional.empty(), true, true, true));
     }
 }

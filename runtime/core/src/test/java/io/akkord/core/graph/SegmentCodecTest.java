@@ -71,10 +71,10 @@ class SegmentCodecTest {
     @Test
     void anotherFormatIsNamed() {
         byte[] encoded = SegmentCodec.encode(compile(Task.call(Sums.SEVEN)));
-        encoded[0] = 9;
+        encoded[0] = 10;
         assertThatThrownBy(() -> SegmentCodec.decode(encoded))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("a segment of format 9; this build reads 1 to 8");
+                .hasMessage("a segment of format 10; this build has 9");
     }
 
     @Test
@@ -89,21 +89,8 @@ class SegmentCodecTest {
         assertThatThrownBy(() -> SegmentCodec.decode(new byte[0])).isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** Written by the version before expectations were added. */
     @Test
-    void versionOneIsReadWithoutExpectations() {
-        byte[] encoded = java.util.HexFormat.of()
-                .parseHex("0100030000020100020000000100014101660328294a06000000000000000001000002000200020100003ff000"
-                        + "00000000000000000000000000000100003ff000000000000000000104000d0103677075020000010172010300"
-                        + "0000000000010201046c617374");
-        assertThat(SegmentCodec.decode(encoded).optionsTable())
-                .containsExactly(
-                        TaskOptions.DEFAULT,
-                        TaskOptions.DEFAULT
-                                .withDeadline(Duration.ofSeconds(2))
-                                .withPriority(-7)
-                                .withResource("gpu", 2)
-                                .withRole("r")
-                                .asImpure());
+    void aSegmentOfAnEarlierReleaseNamesTheArtifactThatReadsIt() {
+        assertThatThrownBy(() -> SegmentCodec.decode(new byte[] {8})).hasMessageContaining("io.akkord:akkord-legacy");
     }
 }

@@ -101,13 +101,12 @@ class EffectInputsTest {
     }
 
     @Test
-    void effectsTravelAndGraphsWithoutThemAreWrittenAsBefore() {
+    void effectsAndImpureTasksTravel() {
         GraphSegment effect = SchedulerBench.segment(0, new int[][] {{}}, NONE, TaskOptions.DEFAULT.asEffect());
         GraphSegment impure = SchedulerBench.segment(0, new int[][] {{}}, NONE, TaskOptions.DEFAULT.asImpure());
         assertThat(SegmentCodec.decode(SegmentCodec.encode(effect)).optionsTable())
                 .containsExactly(TaskOptions.DEFAULT.asEffect());
         assertThat(SegmentCodec.decode(SegmentCodec.encode(impure)).optionsTable())
                 .containsExactly(TaskOptions.DEFAULT.asImpure());
-        assertThat(SegmentCodec.encode(impure)[0]).isEqualTo((byte) 2);
     }
 }

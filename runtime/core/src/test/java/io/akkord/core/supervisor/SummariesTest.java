@@ -8,7 +8,6 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
-import io.akkord.core.graph.FormerFormats;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.graph.SegmentCodec;
@@ -18,8 +17,6 @@ import io.akkord.core.supervisor.state.GraphState;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SummariesTest {
 
@@ -80,12 +77,10 @@ class SummariesTest {
         assertThat(ProgramCode.NONE.provenance()).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {3, 4})
-    void theTimeOfAPauseIsAnAttributeThatASnapshotKeeps(int version) {
+    @Test
+    void theTimeOfAPauseIsAnAttributeThatASnapshotKeeps() {
         GraphState state = new GraphState();
-        byte[] segment = SegmentCodec.encode(SchedulerBench.segment(0, new int[][] {NONE}, NONE, TaskOptions.DEFAULT)
-                .withProgram(ProgramCode.NONE.reading(version)));
+        byte[] segment = SegmentCodec.encode(SchedulerBench.segment(0, new int[][] {NONE}, NONE, TaskOptions.DEFAULT));
         state.apply(new GraphEvent.GraphPart(0, 0, segment));
         state.apply(new GraphEvent.GraphSubmitted(1, SegmentCodec.digest(segment), GraphOptions.DEFAULT, false, 1, 0));
         state.apply(new GraphEvent.GraphPaused("Ada Lovelace", "outage", 60_500));
@@ -93,8 +88,5 @@ class SummariesTest {
         GraphStatus status = GraphState.fromSnapshot(state.toSnapshot()).status(GraphId.of("g"), 0);
 
         assertThat(status.attribute(GraphStatus.PAUSED_SINCE)).contains(Instant.ofEpochSecond(60));
-        assertThat(FormerFormats.withAttributes(status))
-                .as("a client of 0.3 finds the same in the message")
-                .isEqualTo(status);
     }
 }

@@ -5,7 +5,6 @@ import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.WaitTimeoutException;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
@@ -59,10 +58,9 @@ final class Observations {
         this.codec = codec;
     }
 
-    /** Whether no try of this task can have run with the collections of a release. */
+    /** Whether every try of this task has recorded what its collections read. */
     boolean areOfWholeHistory() {
-        return GraphFeature.REPLAYABLE_COLLECTIONS.isIn(codec.graphVersion())
-                && caller.replay().isPresent();
+        return codec.conventions().recordsCollections() && caller.replay().isPresent();
     }
 
     <T> T draw(String subject, Supplier<T> fresh) {

@@ -52,7 +52,7 @@ public final class GraphCheck {
     private List<Obstacle> check(StoredGraph graph, DryRun run, String note) {
         GraphView state = run.state();
         ProgramCode program = state.graph().program();
-        TaskBodies bodies = new TaskBodies(code.of(ProgramCode.NONE.reading(program.graphVersion())), graph::stored);
+        TaskBodies bodies = new TaskBodies(code.of(ProgramCode.NONE.following(program.conventions())), graph::stored);
 
         OpenTasks open = new OpenTasks(graph, state, bodies);
         Set<Obstacle> found = new LinkedHashSet<>();

@@ -19,7 +19,7 @@ import io.akkord.api.internal.StandingGraphs;
 import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.graph.CodeFingerprint;
-import io.akkord.core.graph.FormatVersion;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
@@ -68,18 +68,18 @@ public abstract class ClientSession implements Session, RuntimeSession {
         return sharing.chosen();
     }
 
-    /** Returns the encoder for a graph of this version. */
-    protected abstract ValueEncoder graphEncoder(int version);
+    /** Returns the encoder of a new graph, which writes values as a graph with these conventions has them. */
+    protected abstract ValueEncoder graphEncoder(Conventions values);
 
     /** Whether the caller is a task that holds a slot of this session's own worker. */
     protected abstract boolean isInTask();
 
-    protected final OperationEncoder encoder(ProgramCode program, int version) {
-        return new OperationEncoder(codec.forGraph(version), program.reading(version));
+    protected final OperationEncoder encoder(ProgramCode program, Conventions values) {
+        return new OperationEncoder(codec.forGraph(values), program.following(Conventions.DEFAULT));
     }
 
     private OperationEncoder encoder() {
-        return encoder(ProgramCode.NONE, FormatVersion.CURRENT);
+        return encoder(ProgramCode.NONE, Conventions.DEFAULT);
     }
 
     protected final ProgramCode programOf(GraphId graph) {
@@ -217,7 +217,7 @@ public abstract class ClientSession implements Session, RuntimeSession {
                                 idempotencyKey,
                                 name,
                                 value,
-                                graphEncoder(FormatVersion.CURRENT)));
+                                graphEncoder(Conventions.DEFAULT)));
     }
 
     @Override
@@ -247,8 +247,8 @@ public abstract class ClientSession implements Session, RuntimeSession {
     public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
         return recording()
                 .map(own -> own.schedule(name, times, run))
-                .orElseGet(() -> requests.schedule(
-                        name, times, ScheduleState.compile(run, graphEncoder(FormatVersion.CURRENT))));
+                .orElseGet(() ->
+                        requests.schedule(name, times, ScheduleState.compile(run, graphEncoder(Conventions.DEFAULT))));
     }
 
     @Override

@@ -14,11 +14,13 @@ import io.akkord.api.Results;
 import io.akkord.api.Task;
 import io.akkord.api.WaitTimeoutException;
 import io.akkord.api.internal.ApplicationTransaction;
+import io.akkord.api.internal.OldData;
 import io.akkord.api.internal.QueryLabel;
 import io.akkord.api.internal.StandingGraphs;
 import io.akkord.core.access.StreamOwnership;
-import io.akkord.core.graph.FormatVersion;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.OldGraphs;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
@@ -35,14 +37,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** Compiles and submits the graphs of a session, and makes their handles. Safe for use by several threads. */
@@ -58,7 +58,7 @@ final class GraphStarter {
 
     private final GatewayClient gateway;
     private final ValueCodec codec;
-    private final IntFunction<ValueEncoder> encoders;
+    private final Function<Conventions, ValueEncoder> encoders;
     private final ResultFetcher fetcher;
     private final Submitter submitter;
     private final SharingDefaults sharing;
@@ -69,7 +69,7 @@ final class GraphStarter {
     GraphStarter(
             GatewayClient gateway,
             ValueCodec codec,
-            IntFunction<ValueEncoder> encoders,
+            Function<Conventions, ValueEncoder> encoders,
             ResultFetcher fetcher,
             Submitter submitter,
             SharingDefaults sharing) {
@@ -121,8 +121,7 @@ final class GraphStarter {
     }
 
     /** A graph that is on its way. */
-    private record Submitted<T>(
-            GraphHandle<T> graph, CompletionStage<?> accepted, int version, AtomicBoolean isWanted) {
+    private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted, AtomicBoolean isWanted) {
         /** A caller that has timed out or was interrupted must not leave a submission that waits for room. */
         <R> R await(Function<Submitted<T>, R> wait) {
             try {
@@ -134,46 +133,50 @@ final class GraphStarter {
     }
 
     <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
-        IntFunction<Submitted<T>> submission = version -> start(graph, options, shape, Purpose.SUBMISSION, version);
-        Submitted<T> submitted = submission.apply(FormatVersion.CURRENT);
-        return options.id().isPresent() ? acceptedInAnyVersion(submitted, submission) : accepted(submitted);
-    }
-
-    /** A name may belong to the graph that an older version built for the same program, which then continues. */
-    private <T> GraphHandle<T> acceptedInAnyVersion(Submitted<T> submitted, IntFunction<Submitted<T>> submission) {
+        Function<Conventions, Submitted<T>> submission =
+                values -> start(graph, options, shape, Purpose.SUBMISSION, values);
+        Submitted<T> submitted = submission.apply(Conventions.DEFAULT);
         try {
             return accepted(submitted);
         } catch (GraphRejectedException refused) {
+            if (options.id().isEmpty()) {
+                throw refused;
+            }
+            return attachToStored(submitted.graph(), submission, refused);
+        }
+    }
+
+    /** A name may belong to the same graph with values that an earlier release has written, which then continues. */
+    private <T> GraphHandle<T> attachToStored(
+            GraphHandle<T> graph, Function<Conventions, Submitted<T>> submission, GraphRejectedException refused) {
+        ClientReply reply = askProgram(graph.id().value());
+        Optional<Conventions> stored = conventionsIn(reply).filter(found -> !found.equals(Conventions.DEFAULT));
+        // A pruned name does not tell its release, so all are tried.
+        List<Conventions> candidates = reply instanceof ClientReply.Program
+                ? stored.stream().toList()
+                : OldData.find(OldGraphs.class).map(OldGraphs::conventions).orElse(List.of());
+        for (Conventions values : candidates) {
             try {
-                OptionalInt former = formerVersionOf(submitted);
-                if (former.isPresent()) {
-                    return acceptedInAnyVersion(submission.apply(former.getAsInt()), submission);
-                }
+                // This fails for a free name, under which such values must not start a graph.
+                gateway.runtime().await(graph.status());
+                return accepted(submission.apply(values));
             } catch (ClusterUnavailableException unknown) {
                 throw unknown;
             } catch (AkkordException otherWork) {
                 refused.addSuppressed(otherWork);
             }
-            throw refused;
         }
+        throw stored.flatMap(Conventions::storedBy)
+                .map(release -> new GraphRejectedException(refused.getMessage() + ". Release " + release
+                        + " has stored that graph, and may have built other tasks for the same job. If it is this job,"
+                        + " let it finish with Session.attach, or delete it to run the job anew"))
+                .orElse(refused);
     }
 
-    /** Returns the older version in which a refused graph may have been stored. A pruned name has none, so all are tried. */
-    private OptionalInt formerVersionOf(Submitted<?> refused) {
-        if (refused.version() == FormatVersion.OLDEST) {
-            return OptionalInt.empty();
-        }
-        ClientReply reply = askProgram(refused.graph().id().value());
-        if (reply instanceof ClientReply.Program stored) {
-            return stored.code().stream()
-                    .mapToInt(ProgramCode::graphVersion)
-                    .filter(version -> version < refused.version())
-                    .findFirst();
-        }
-
-        // This fails for a free name, under which the former tasks must not start.
-        gateway.runtime().await(refused.graph().status());
-        return OptionalInt.of(refused.version() - 1);
+    private static Optional<Conventions> conventionsIn(ClientReply reply) {
+        return reply instanceof ClientReply.Program stored
+                ? stored.code().map(ProgramCode::conventions)
+                : Optional.empty();
     }
 
     private <T> GraphHandle<T> accepted(Submitted<T> submitted) {
@@ -183,7 +186,7 @@ final class GraphStarter {
     }
 
     private <T> Submitted<T> startOne(Task<T> task, GraphOptions options) {
-        return start(Graph.of(task), options, GraphStarter::only, Purpose.CALL, FormatVersion.CURRENT);
+        return start(Graph.of(task), options, GraphStarter::only, Purpose.CALL, Conventions.DEFAULT);
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the task says what it returns
@@ -196,7 +199,7 @@ final class GraphStarter {
             GraphOptions options,
             Function<Map<String, Object>, T> shape,
             Purpose purpose,
-            int highestVersion) {
+            Conventions values) {
         GraphId id = asked(names.of(options, prefixOf(graph)));
         SubmissionTerms terms = sharing.termsOf(
                 id, options, graph.outputs().values().stream().allMatch(task -> task.kind() == Task.Kind.AWAIT));
@@ -205,7 +208,7 @@ final class GraphStarter {
         } else if (gateway.gateways().isAlone()) {
             gateway.tell(id.value(), new GraphCommand.NewGraph(purpose == Purpose.CALL));
         }
-        ValueEncoder encoder = encoderOf(id, highestVersion);
+        ValueEncoder encoder = encoderOf(id, values);
         GraphSegment segment = new GraphCompiler(encoder, options).extend(graph.outputs());
 
         long life = incarnationOf(id);
@@ -228,13 +231,13 @@ final class GraphStarter {
                 Optional.of(List.copyOf(graph.outputs().keySet())),
                 early,
                 this::program);
-        return new Submitted<>(handle, accepted, Math.min(highestVersion, encoder.graphVersion()), isWanted);
+        return new Submitted<>(handle, accepted, isWanted);
     }
 
     void submitInTransaction(ApplicationTransaction transaction, Task<?> task, GraphOptions options) {
         GraphId id = names.of(options, PREFIX);
         SubmissionTerms terms = sharing.termsOf(id, options, false);
-        GraphSegment segment = new GraphCompiler(encoders.apply(FormatVersion.CURRENT), options)
+        GraphSegment segment = new GraphCompiler(encoders.apply(Conventions.DEFAULT), options)
                 .extend(Graph.of(task).outputs());
         GraphSpans.submit(id, segment, traced -> {
             OutboxRequest start = new OutboxRequest.Start(
@@ -264,11 +267,12 @@ final class GraphStarter {
         return !prefixOf(graph).equals(PREFIX);
     }
 
-    private ValueEncoder encoderOf(GraphId id, int highestVersion) {
+    private ValueEncoder encoderOf(GraphId id, Conventions values) {
         return StreamOwnership.roundOfRequest(id.value())
                 .map(this::programOf)
-                .<ValueEncoder>map(program -> new OperationEncoder(codec.forGraph(program.graphVersion()), program))
-                .orElseGet(() -> encoders.apply(highestVersion));
+                .map(round -> round.following(round.conventions().inherited()))
+                .<ValueEncoder>map(program -> new OperationEncoder(codec.forGraph(program.conventions()), program))
+                .orElseGet(() -> encoders.apply(values));
     }
 
     ProgramCode programOf(String graph) {
@@ -314,7 +318,7 @@ final class GraphStarter {
         GraphId id = asked(names.of(options, "open-"));
         gateway.handedOut(id);
         GraphCompiler compiler = new GraphCompiler(
-                encoders.apply(options.id().isPresent() ? storedVersion(id) : FormatVersion.CURRENT), options);
+                encoders.apply(options.id().isPresent() ? storedConventions(id) : Conventions.DEFAULT), options);
         return new ClusterOpenGraph(
                 gateway,
                 fetcher,
@@ -328,12 +332,10 @@ final class GraphStarter {
     }
 
     /** A graph that is opened again must be given the tasks that it was given before. */
-    private int storedVersion(GraphId id) {
+    private Conventions storedConventions(GraphId id) {
 
         // If the question is refused, so is the submission, with a better reason.
-        return askProgram(id.value()) instanceof ClientReply.Program stored
-                ? stored.code().map(ProgramCode::graphVersion).orElse(FormatVersion.CURRENT)
-                : FormatVersion.CURRENT;
+        return conventionsIn(askProgram(id.value())).orElse(Conventions.DEFAULT);
     }
 
     private long incarnationOf(GraphId id) {
@@ -341,7 +343,7 @@ final class GraphStarter {
     }
 
     private ProgramCode program() {
-        return encoders.apply(FormatVersion.CURRENT).program();
+        return encoders.apply(Conventions.DEFAULT).program();
     }
 
     CompletionStage<Void> endCalls() {

@@ -13,12 +13,12 @@ import io.akkord.execution.value.ValueCodec;
 record SentCode(ProgramCode program, ProgramLoader loader, ValueCodec codec) implements GraphCode {
 
     SentCode(ProgramCode program, ProgramLoader loader) {
-        this(program, loader, loader.codec.forGraph(program.graphVersion()));
+        this(program, loader, loader.codec.forGraph(program.conventions()));
     }
 
     @Override
     public OperationResolver resolver() {
-        return loader.resolvers.forGraph(program.graphVersion());
+        return loader.resolvers.forGraph(program.conventions());
     }
 
     @Override

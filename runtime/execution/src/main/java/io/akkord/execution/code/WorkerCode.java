@@ -1,5 +1,6 @@
 package io.akkord.execution.code;
 
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.ProgramClasses;
@@ -38,7 +39,7 @@ public final class WorkerCode {
     private final Resolvers resolvers;
 
     /** The worker's own classes, by the version of the graphs that use them. */
-    private final Map<Integer, InstalledCode> own = new HashMap<>();
+    private final Map<Conventions, InstalledCode> own = new HashMap<>();
 
     private final Serializers.Source serializers;
 
@@ -67,8 +68,8 @@ public final class WorkerCode {
     /** The classes for a graph of this program; reads no jar that was sent. */
     public synchronized GraphCode of(ProgramCode program) {
         InstalledCode installed = own.computeIfAbsent(
-                program.graphVersion(),
-                version -> new InstalledCode(resolvers.forGraph(version), codec.forGraph(version), ""));
+                program.conventions(),
+                graph -> new InstalledCode(resolvers.forGraph(graph), codec.forGraph(graph), ""));
         ClassLoader searched = program.hash().isEmpty() || stores == null ? classPath : withoutOtherPrograms(classPath);
         if (program.classes().stream().allMatch(each -> isInstalled(each.name(), searched))) {
             return installed;

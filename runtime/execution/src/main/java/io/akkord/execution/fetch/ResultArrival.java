@@ -42,15 +42,13 @@ public final class ResultArrival implements AutoCloseable {
         this.task = task;
     }
 
-    /** Fetches it from its holder, or from a relay if the graph's version allows that, and gives its size. */
+    /** Fetches it from its holder or from a relay, and gives its size. */
     public CompletionStage<Long> fetch(ResultClient client, WorkerAddress holder, Relay self) {
         String host = holder.transferHost();
         int port = holder.transferPort();
-        CompletionStage<Long> decoded = target.codec().writesLayouts()
-                ? client.fetchRelayed(host, port, new RelayRequest(graph, task, self), decoding(), this::keep)
-                        .thenApply(delivery -> delivered(delivery, holder, self))
-                : client.fetch(host, port, graph, task, decoding())
-                        .thenApply(taken -> received(holder.workerId(), keep(taken)));
+        CompletionStage<Long> decoded = client.fetchRelayed(
+                        host, port, new RelayRequest(graph, task, self), decoding(), this::keep)
+                .thenApply(delivery -> delivered(delivery, holder, self));
         return decoded.exceptionallyCompose(error -> isUndecodable(Results.causeOf(error))
                 ? client.fetch(host, port, graph, task, undecoded())
                         .thenApply(keeping -> received(holder.workerId(), keeping.get()))

@@ -6,6 +6,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.internal.CurrentSession;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.allow.AllowList;
@@ -69,8 +70,8 @@ public class InlineSession extends ClientSession {
     }
 
     @Override
-    protected ValueEncoder graphEncoder(int version) {
-        return encoder(ProgramCode.NONE, version);
+    protected ValueEncoder graphEncoder(Conventions values) {
+        return encoder(ProgramCode.NONE, values);
     }
 
     @Override

@@ -39,7 +39,6 @@ public final class StableNames {
 
     static final String FILE = "moved.properties";
 
-    private static final String CHANGES = "changed-operations.properties";
     private static final String ROOT = "io.akkord.";
     private static final String OLD_DATA = ROOT + "legacy.";
     private static final String OF_PACKAGE = ".**";
@@ -54,7 +53,7 @@ public final class StableNames {
     };
 
     /** The classes of a library that have moved, by their first name and by their present one. */
-    private record Moves(Map<String, String> present, Map<String, String> first, Properties formerMethods) {}
+    private record Moves(Map<String, String> present, Map<String, String> first) {}
 
     /** Each search for a file goes through the whole class path, so the results are shared. */
     private static final Map<ClassLoader, Map<String, Optional<Moves>>> BY_LOADER =
@@ -156,13 +155,6 @@ public final class StableNames {
         });
     }
 
-    /** The method that does what an operation did in earlier releases, which nearly always is its own. */
-    public String formerMethod(String className, String method) {
-        return moves(className)
-                .map(library -> library.formerMethods().getProperty(className + "." + method))
-                .orElse(method);
-    }
-
     /** The descriptor of a method with the present names of its classes. */
     public String presentIn(String descriptor) {
         return replace(descriptor, this::present);
@@ -217,11 +209,8 @@ public final class StableNames {
     }
 
     private static Optional<Moves> read(ClassLoader loader, String library) {
-        return lines(loader, library, FILE).map(lines -> {
-            Moves moves = new Moves(
-                    new HashMap<>(),
-                    new HashMap<>(),
-                    lines(loader, library, CHANGES).orElseGet(Properties::new));
+        return lines(loader, library).map(lines -> {
+            Moves moves = new Moves(new HashMap<>(), new HashMap<>());
             lines.stringPropertyNames().forEach(first -> {
                 moves.present().put(first, lines.getProperty(first));
                 moves.first().put(lines.getProperty(first), first);
@@ -230,8 +219,8 @@ public final class StableNames {
         });
     }
 
-    private static Optional<Properties> lines(ClassLoader loader, String library, String name) {
-        try (InputStream file = loader.getResourceAsStream(library.replace('.', '/') + "/" + name)) {
+    private static Optional<Properties> lines(ClassLoader loader, String library) {
+        try (InputStream file = loader.getResourceAsStream(library.replace('.', '/') + "/" + FILE)) {
             if (file == null) {
                 return Optional.empty();
             }

@@ -4,7 +4,6 @@ import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Declaration;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
@@ -71,11 +70,6 @@ public final class OperationEncoder implements ValueEncoder {
     @Override
     public boolean marksMerged(OperationSpec operation) {
         return operation.fingerprint() != Fingerprints.NONE;
-    }
-
-    @Override
-    public int graphVersion() {
-        return codec.graphVersion();
     }
 
     @Override
@@ -221,11 +215,11 @@ public final class OperationEncoder implements ValueEncoder {
                 : spec;
     }
 
-    /** An older graph only gets a warning, because it may have recorded such an operation. */
+    /** A graph with lenient values only gets a warning, because it may have recorded such an operation. */
     private void refuseAssignment(Operation operation, String shown) {
         String text = shown + " assigns to a captured var, but a task changes only its own copy; return the new value"
                 + " instead, or declare the variable inside the lambda";
-        if (GraphFeature.TYPE_CODECS.isIn(graphVersion())) {
+        if (!codec.conventions().hasLenientValues()) {
             throw new OperationRefusedException(text);
         }
         Notices.once(operation.getClass(), shown, () -> "The " + text + ".");

@@ -2,7 +2,7 @@ package io.akkord.execution.task;
 
 import io.akkord.api.RemoteException;
 import io.akkord.api.internal.Redaction;
-import io.akkord.core.graph.FormatVersion;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.message.Failure;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.ValueCodec;
@@ -26,10 +26,10 @@ public final class Failures {
      * too long are cut, and credentials are masked; frames of the runtime below the user's code are left out. Never throws, whatever the exception's
      * own methods do.
      *
-     * @param codec that of the graph; it encodes the fields unless it writes the oldest format
+     * @param codec that of the graph; it encodes the fields
      */
     public static Failure of(Throwable thrown, ValueCodec codec) {
-        return write(thrown, codec.writesLayouts() ? codec : null);
+        return write(thrown, codec);
     }
 
     private static Failure write(Throwable thrown, @Nullable ValueCodec codec) {
@@ -57,7 +57,7 @@ public final class Failures {
 
     /** What a caller would get if a worker had thrown this: the exception itself, unless it or a cause cannot travel as it is. */
     public static Throwable asFromWorker(Throwable thrown, ValueCodec codec) {
-        Failure failure = of(thrown, codec.forGraph(FormatVersion.CURRENT));
+        Failure failure = of(thrown, codec.forGraph(Conventions.DEFAULT));
         Throwable made = toThrowable(failure, codec);
         return hasAllTypes(made, failure) && !hasCredentials(thrown) ? thrown : made;
     }

@@ -1,13 +1,13 @@
 package io.akkord.execution.task;
 
-import io.akkord.api.internal.GraphFeature;
+import io.akkord.api.internal.OldData;
 import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.code.GraphCode;
-import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.operation.OperationMissingException;
 import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.operation.ResolvedOperation;
+import io.akkord.execution.value.OldValues;
 import io.akkord.execution.value.ValueCodec;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -172,13 +172,16 @@ public final class TaskBodies {
         };
     }
 
-    /** A stored graph keeps its meaning. */
+    /** A stored graph keeps its meaning, and waits on a worker that does not know it. */
     private ResolvedOperation resolve(OperationSpec spec) {
-        return code.resolve(
-                GraphFeature.PROTECTED_OUTPUTS.isIn(codec.graphVersion())
-                        ? spec
-                        : spec.withMethodName(
-                                new StableNames(codec.loader()).formerMethod(spec.className(), spec.methodName())));
+        if (codec.conventions().storedBy().isEmpty()) {
+            return code.resolve(spec);
+        }
+        try {
+            return code.resolve(OldData.require(OldValues.class, "the graph").withStoredMeaning(spec));
+        } catch (OldData.MissingException e) {
+            throw new OperationMissingException(String.valueOf(e.getMessage()));
+        }
     }
 
     private GrowingBody growing(OperationSpec spec) {

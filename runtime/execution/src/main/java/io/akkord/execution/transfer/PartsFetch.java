@@ -48,10 +48,8 @@ final class PartsFetch<T> {
     }
 
     private int exchange(PeerConnection connection) throws IOException {
-        int end = request.isBatched() ? PartsWire.endOfBatch(request, next) : next + 1;
-        int status = request.isBatched()
-                ? connection.ask(out -> PartsWire.writeBatch(out, request, next, end))
-                : connection.ask(out -> Wire.write(out, request.at(next)));
+        int end = PartsWire.endOfBatch(request, next);
+        int status = connection.ask(out -> PartsWire.writeBatch(out, request, next, end));
         receive(connection, status);
         while (next < end) {
             receive(connection, connection.in().readUnsignedByte());

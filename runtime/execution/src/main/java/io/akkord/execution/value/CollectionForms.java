@@ -110,7 +110,7 @@ final class CollectionForms {
             // A map that is too large is found out before it is cloned.
             out.expectValues(value instanceof Map<?, ?> map ? map.size() : 0);
             Rule rule = CollectionRules.of(value);
-            if (out.keepsRules() && writeRule(out, rule, value)) {
+            if (out.isExact() && writeRule(out, rule, value)) {
                 return;
             }
             if (out.isStrict() && !rule.text().isEmpty() && rule.kind() != Rule.Kind.DOUBTFUL) {
@@ -129,7 +129,7 @@ final class CollectionForms {
                 rule.text(),
                 () -> "A " + type.getName() + " may arrive changed, because " + rule.text()
                         + ", which is not encoded. "
-                        + (out.keepsRules() || rule.kind() == Rule.Kind.DOUBTFUL
+                        + (out.isExact() || rule.kind() == Rule.Kind.DOUBTFUL
                                 ? "Pass a standard collection to confirm that its readers do not depend on that."
                                 : "New graphs keep or refuse such rules."));
     }

@@ -41,10 +41,10 @@ final class ConvertedForm implements Form {
     @Override
     public void write(ValueWriter out, Object value) {
         Converter converter = Objects.requireNonNull(out.converter(type));
-        if (out.converts()) {
+        if (out.isExact()) {
             writeConverted(out, value, converter);
         } else {
-            writeForOlderGraph(out, value, converter);
+            writeLeniently(out, value, converter);
         }
     }
 
@@ -84,10 +84,10 @@ final class ConvertedForm implements Form {
         out.leave();
     }
 
-    /** The calls that such a graph has recorded are recognized only in the format that they have. */
-    private void writeForOlderGraph(ValueWriter out, Object value, Converter converter) {
+    /** The calls that a graph with lenient values has recorded are recognized only in the format that they have. */
+    private void writeLeniently(ValueWriter out, Object value, Converter converter) {
         if (!isOptional(converter, value)) {
-            out.inexact(type, "this graph is too old for " + converter.kind().words());
+            out.inexact(type, "this graph cannot use " + converter.kind().words());
         }
         try {
             plain().write(out, value);
@@ -97,7 +97,7 @@ final class ConvertedForm implements Form {
             }
             throw new Unencodable(type.getName() + " cannot be encoded, because "
                     + converter.kind().words()
-                    + " is not available in a graph that was stored before release 0.4; submit a new graph");
+                    + " is not available in this graph, which an earlier release began; submit a new graph");
         }
     }
 

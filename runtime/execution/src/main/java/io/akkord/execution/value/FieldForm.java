@@ -193,7 +193,7 @@ final class FieldForm {
         if (migration == null) {
             form.readFields(in, made);
         } else {
-            form.migrate(migration, in.members(migration, field -> form.get(field, made)), made);
+            form.migrate(migration, in.members(form.members, migration, field -> form.get(field, made)), made);
         }
         in.endFields();
         return in.backReferences() == backReferences ? SingletonForm.resolved(in, made) : made;

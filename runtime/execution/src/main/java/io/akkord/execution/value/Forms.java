@@ -154,10 +154,10 @@ final class Forms {
 
     /** How a class is named in an encoded value: the name, and for a record a number that changes with its components. */
     static byte[] describe(Class<?> type) {
-        return describe(type, type.isRecord() ? RecordForm.of(type).releasedShape() : 0);
+        return describe(type, type.isRecord() ? RecordForm.of(type).shape() : 0);
     }
 
-    static byte[] describe(Class<?> type, int shape) {
+    private static byte[] describe(Class<?> type, int shape) {
         ValueWriter out = ValueWriter.keeping(Integer.MAX_VALUE);
         out.text(StableNames.of(type));
         out.fixedInt(shape);

@@ -1,12 +1,10 @@
 package io.akkord.execution.value;
 
-import io.akkord.api.Attributes;
-import io.akkord.api.GraphStatus;
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
-import io.akkord.core.graph.FormerFormats;
+import io.akkord.api.internal.OldData;
+import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.bean.RefusedClasses;
 import io.akkord.execution.value.layout.Classless;
+import io.akkord.execution.value.layout.Layout;
 import io.akkord.execution.value.layout.Members;
 import io.akkord.execution.value.layout.Migration;
 import io.akkord.execution.value.layout.StoredType;
@@ -21,7 +19,10 @@ import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -48,12 +49,6 @@ final class RecordForm {
     private final MethodHandle[] getters;
     private final MethodHandle constructor;
     private final Members members;
-
-    /** The shape without any {@link Added} component, then those with one more each; the last is that of the whole record. */
-    private final int[] shapes;
-
-    /** The version of a graph that each added component requires. */
-    private final int[] addedSince;
 
     private final IntFunction<String> places = this::describe;
 
@@ -83,27 +78,6 @@ final class RecordForm {
             throw new Unencodable(RefusedClasses.closed(type));
         }
         this.members = new Members(Tags.RECORD, type, fields);
-        int released = components.length;
-        while (released > 0
-                && members.isOfLibrary()
-                && (declared[released - 1] == Optional.class || declared[released - 1] == Attributes.class)
-                && components[released - 1].isAnnotationPresent(Added.class)) {
-            released--;
-        }
-        this.addedSince = Arrays.stream(components, released, components.length)
-                .mapToInt(RecordForm::requiredVersion)
-                .toArray();
-        this.shapes = new int[components.length - released + 1];
-        for (int added = 0; added < shapes.length; added++) {
-            shapes[added] = members.shapeOfFirst(released + added);
-        }
-    }
-
-    private static int requiredVersion(RecordComponent added) {
-        return Arrays.stream(added.getAnnotation(Added.class).requires())
-                .mapToInt(GraphFeature::version)
-                .max()
-                .orElse(0);
     }
 
     static RecordForm of(Class<?> type) {
@@ -111,46 +85,56 @@ final class RecordForm {
     }
 
     static Form form(Class<?> type) {
-        RecordForm form = of(type);
-        byte[][] described = new byte[form.shapes.length][];
-        for (int added = 0; added < described.length; added++) {
-            described[added] = Forms.describe(type, form.shapes[added]);
+        if (type == OldValues.StoredRecord.class) {
+            return (out, value) -> writeStored(out, (OldValues.StoredRecord) value);
         }
+        RecordForm form = of(type);
+        byte[] described = Forms.describe(type);
         return (out, value) -> {
-            int added = form.addedIn(value, out.graphVersion());
+            OldValues.StoredRecord stored = form.members.isOfLibrary() ? form.asStored(out, value) : null;
+            if (stored != null) {
+                writeStored(out, stored);
+                return;
+            }
             out.enter(form.members);
             out.oneByte(Tags.RECORD);
-            out.type(type, added == 0 ? type : described[added], described[added]);
-            form.writeComponents(out, value, form.released() + added);
+            out.type(type, described);
+            form.writeComponents(out, value);
             out.leave(form.members);
         };
     }
 
-    int releasedShape() {
-        return shapes[0];
+    int shape() {
+        return members.shape();
     }
 
-    private int released() {
-        return getters.length - shapes.length + 1;
+    private OldValues.@Nullable StoredRecord asStored(ValueWriter out, Object value) {
+        String release = out.release();
+        return release == null
+                ? null
+                : OldData.require(OldValues.class, "the graph")
+                        .asStoredBy(release, StableNames.of(type), shape(), () -> byName(value))
+                        .orElse(null);
     }
 
-    /** How many of the added components have to be written. */
-    private int addedIn(Object value, int graphVersion) {
-        int added = shapes.length - 1;
-        while (added > 0
-                && (graphVersion < addedSince[added - 1]
-                        || empty(released() + added - 1).equals(get(getters[released() + added - 1], value)))) {
-            added--;
+    private Map<String, @Nullable Object> byName(Object value) {
+        Map<String, @Nullable Object> all = new LinkedHashMap<>();
+        for (int i = 0; i < names.length; i++) {
+            all.put(names[i], get(getters[i], value));
         }
-        return added;
+        return all;
     }
 
-    private Object empty(int component) {
-        return declared[component] == Attributes.class ? Attributes.NONE : Optional.empty();
+    private static void writeStored(ValueWriter out, OldValues.StoredRecord stored) {
+        out.enterLibrary();
+        out.oneByte(Tags.RECORD);
+        out.type(stored.className(), stored.shape());
+        stored.components().forEach(component -> Forms.write(out, component));
+        out.leaveLibrary();
     }
 
-    private void writeComponents(ValueWriter out, Object value, int count) {
-        for (int i = 0; i < count; i++) {
+    private void writeComponents(ValueWriter out, Object value) {
+        for (int i = 0; i < getters.length; i++) {
             try {
                 Object component = get(getters[i], value);
                 Forms.write(out, component);
@@ -185,30 +169,49 @@ final class RecordForm {
         if (classless != null) {
             return classless;
         }
-        Class<?> type = in.find(stored);
-        if (!type.isRecord()) {
-            throw in.damaged(type.getName() + " is not a record here");
+        Class<?> type;
+        try {
+            type = in.find(stored);
+        } catch (UndecodableException missing) {
+            return readOld(in, stored).orElseThrow(() -> missing);
         }
-        RecordForm form = of(type);
-        for (int added = 0; added < form.shapes.length - 1; added++) {
-            if (form.shapes[added] == stored.shape()) {
-                Object value = form.construct(form.readComponents(in, form.released() + added));
-                return value instanceof GraphStatus status ? FormerFormats.withAttributes(status) : value;
+        RecordForm form = type.isRecord() ? of(type) : null;
+        if (form == null || (form.members.isOfLibrary() && form.shape() != stored.shape())) {
+            Object old = readOld(in, stored).orElse(null);
+            if (old != null) {
+                return old;
             }
+        }
+        if (form == null) {
+            throw in.damaged(type.getName() + " is not a record here");
         }
         Migration migration = in.migration(stored, form.members, stored.shape());
         return form.construct(
-                migration == null
-                        ? form.readComponents(in, form.declared.length)
-                        : in.members(migration, place -> null));
+                migration == null ? form.readComponents(in) : in.members(form.members, migration, place -> null));
     }
 
-    private @Nullable Object[] readComponents(ValueReader in, int count) {
+    private static Optional<Object> readOld(ValueReader in, StoredType stored) {
+        return in.layout(Layout.key(Tags.RECORD, stored.name())) != null
+                ? Optional.empty()
+                : OldData.find(OldValues.class)
+                        .flatMap(old -> old.read(
+                                stored.name(),
+                                stored.shape(),
+                                in::libraryMember,
+                                (name, given) ->
+                                        of(in.find(new StoredType(name, 0))).construct(given)));
+    }
+
+    private Object construct(Map<String, @Nullable Object> given) {
+        Iterator<@Nullable Object> values = given.values().iterator();
+        return construct(
+                members.migrationFrom(List.copyOf(given.keySet())).read(values::next, values::next, place -> null));
+    }
+
+    private @Nullable Object[] readComponents(ValueReader in) {
         @Nullable Object[] values = new Object[declared.length];
         for (int i = 0; i < values.length; i++) {
-            values[i] = i >= count
-                    ? empty(i)
-                    : CollectionCoercion.fit(declared[i], DeclaredType.fit(narrow[i], in.member(members)), places, i);
+            values[i] = CollectionCoercion.fit(declared[i], DeclaredType.fit(narrow[i], in.member(members)), places, i);
         }
         return values;
     }

@@ -44,10 +44,10 @@ final class SameState {
         if (given == null || decoded == null) {
             return false;
         }
-        if (writer.keepsRules() && !sameRule(given, decoded)) {
+        if (writer.isExact() && !sameRule(given, decoded)) {
             return false;
         }
-        if ((writer.converts() || writer.isStrict()) && needsOwnForm(given, decoded)) {
+        if ((writer.isExact() || writer.isStrict()) && needsOwnForm(given, decoded)) {
             return false;
         }
         if (given instanceof List<?> list) {

@@ -48,12 +48,12 @@ final class SingletonForm {
 
     /** Writes an object of an ordinary class if it is a constant, and returns whether it is. */
     static boolean writeConstant(ValueWriter out, Object value, byte[] described) {
-        String name = out.converts() || out.isStrict() ? constantName(value, out.owner()) : null;
+        String name = out.isExact() || out.isStrict() ? constantName(value, out.owner()) : null;
         if (name == null) {
             return false;
         }
         Class<?> type = value.getClass();
-        if (!out.converts()) {
+        if (!out.isExact()) {
             out.inexact(type, "it is a constant");
         }
         out.enter();

@@ -71,7 +71,7 @@ final class Tags {
     /** Stands before a part with a large blob in it, or one too large for an array, which is best decoded as it arrives. */
     static final int WITH_BLOBS = 55;
 
-    // The following five are written in graphs from version 4 on.
+    // A lenient writer uses none of the following five.
     static final int CASE_INSENSITIVE_MAP = 59;
     static final int CASE_INSENSITIVE_SET = 60;
     static final int ACCESS_ORDERED_MAP = 61;
@@ -123,7 +123,7 @@ final class Tags {
 
     static final int PORTABLE = 120;
 
-    // The following two are written in graphs from version 4 on.
+    // A lenient writer uses neither of the following two.
     static final int CONVERTED = 121;
     static final int CONSTANT = 122;
 

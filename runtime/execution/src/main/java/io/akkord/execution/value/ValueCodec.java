@@ -2,8 +2,8 @@ package io.akkord.execution.value;
 
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
-import io.akkord.api.internal.GraphFeature;
-import io.akkord.core.graph.FormatVersion;
+import io.akkord.api.internal.OldData;
+import io.akkord.core.graph.Conventions;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.instance.ProgramInstances;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * them. Equal values have equal bytes in every process, and a decoded value has again the bytes it was decoded from. Functions, resources and
  * other objects of a process are refused; Java serialization is never used.
  *
- * <p>A {@linkplain #forGraph codec with layouts} also writes the names of members, once for each class in a value. Every codec reads
+ * <p>A {@linkplain #forGraph codec for a graph} also writes the names of members, once for each class in a value. Every codec reads
  * them, and so reads values whose classes have changed. Such a value has other bytes when it is encoded again.
  *
  * <p>Safe for use by several threads; a value must not be changed while it is encoded.
@@ -61,6 +61,14 @@ public final class ValueCodec {
         return new Digest((int) crc.getValue(), bytes.length);
     }
 
+    /** What it writes about classes. */
+    private enum Layouts {
+        NONE,
+        NAMES,
+        /** None, and it uses a converter or a rule only if the value would change without it. */
+        MINIMAL
+    }
+
     private static final int SMALL_COPY = 64 * 1024;
 
     private final ClassFinder classes;
@@ -69,14 +77,10 @@ public final class ValueCodec {
 
     private final @Nullable FunctionNames naming;
     private final ProgramInstances instances;
-    private final boolean writesLayouts;
+    private final Layouts layouts;
     private final Converters converters;
 
-    /** Whether it is a codec for {@linkplain #forSharedValues shared values}. */
-    private final boolean isShared;
-
-    /** The {@link FormatVersion} that it was made for, or 0 if it was made for none. */
-    private final int version;
+    private final Conventions conventions;
 
     /**
      * A codec that makes objects only of the classes that the list allows, found by the loader. Encoding needs neither.
@@ -92,17 +96,15 @@ public final class ValueCodec {
         this.converters = new Converters(present, serializers);
         this.instances = ProgramInstances.of(loader);
         this.naming = null;
-        this.isShared = false;
-        this.version = 0;
-        this.writesLayouts = false;
+        this.conventions = Conventions.DEFAULT;
+        this.layouts = Layouts.NONE;
     }
 
-    private ValueCodec(ValueCodec base, @Nullable FunctionNames naming, int version, boolean isShared) {
+    private ValueCodec(ValueCodec base, @Nullable FunctionNames naming, Conventions conventions, Layouts layouts) {
         this.instances = base.instances;
         this.converters = base.converters;
-        this.isShared = isShared;
-        this.version = version;
-        this.writesLayouts = GraphFeature.VALUE_LAYOUTS.isIn(version);
+        this.conventions = conventions;
+        this.layouts = layouts;
         this.classes = base.classes;
         this.present = base.present;
         this.naming = naming;
@@ -118,7 +120,7 @@ public final class ValueCodec {
 
     /** A codec whose {@code encode} also takes a {@link io.akkord.api.Portable} that has not travelled yet. */
     public ValueCodec naming(FunctionNames functions) {
-        return new ValueCodec(this, functions, version, isShared);
+        return new ValueCodec(this, functions, conventions, layouts);
     }
 
     /** The instances of the codec's class loader. {@code encode} refuses them, because a task would get a copy. */
@@ -126,27 +128,37 @@ public final class ValueCodec {
         return instances;
     }
 
-    /** A codec of the same classes that writes what this {@link FormatVersion} allows. A new codec writes the oldest format. */
-    public ValueCodec forGraph(int version) {
-        return version == this.version ? this : new ValueCodec(this, naming, version, false);
+    /** A codec of the same classes for the values of a graph, which name their members. */
+    public ValueCodec forGraph(Conventions graph) {
+        return layouts == Layouts.NAMES && graph.equals(conventions)
+                ? this
+                : new ValueCodec(this, naming, graph, Layouts.NAMES);
     }
 
     /**
-     * A codec for values that several graphs or clients read. It encodes whole values and states in the oldest format, unless that
-     * would change the value.
+     * A codec for values that several graphs or clients read and compare by their bytes. These depend as little as possible on the
+     * converters of the writer.
      */
     public ValueCodec forSharedValues() {
-        return new ValueCodec(this, naming, FormatVersion.OLDEST, true);
+        return new ValueCodec(this, naming, Conventions.DEFAULT, Layouts.MINIMAL);
     }
 
-    /** Returns the version of the graph that it was made for, or the newest one if it was made for none. */
-    public int graphVersion() {
-        return version == 0 ? FormatVersion.CURRENT : version;
+    /** A codec for the single records of collections in graphs with lenient values. */
+    public ValueCodec lenient() {
+        return new ValueCodec(this, naming, new Conventions(Optional.empty(), true, true, true), Layouts.NONE);
     }
 
-    /** Whether it writes the formats of {@link GraphFeature#VALUE_LAYOUTS}. */
-    public boolean writesLayouts() {
-        return writesLayouts;
+    public Conventions conventions() {
+        return conventions;
+    }
+
+    private boolean writesLayouts() {
+        return layouts == Layouts.NAMES
+                && conventions
+                        .storedBy()
+                        .map(release ->
+                                OldData.require(OldValues.class, "the graph").namesMembers(release))
+                        .orElse(true);
     }
 
     /** Whether the allow-list lets it make objects of a user's class. */
@@ -165,17 +177,19 @@ public final class ValueCodec {
     }
 
     ValueWriter prepare(ValueWriter out) {
-        return out.forGraph(graphVersion()).with(converters);
+        return out.following(conventions)
+                .exact(!conventions.hasLenientValues() && layouts != Layouts.MINIMAL)
+                .with(converters);
     }
 
     private ValueWriter withLayouts(ValueWriter out) {
-        return prepare(out).with(writesLayouts ? ValueWriter.Layouts.AT_FIRST_USE : ValueWriter.Layouts.NOWHERE);
+        return prepare(out).with(writesLayouts() ? ValueWriter.Layouts.AT_FIRST_USE : ValueWriter.Layouts.NOWHERE);
     }
 
     /** What a codec encodes that names functions is part of a graph's content, so its layouts must be easy to leave out. */
     private ValueWriter wholeWriter() {
         ValueWriter out = withLayouts(ValueWriter.keeping(Integer.MAX_VALUE));
-        return writesLayouts && naming != null ? out.with(ValueWriter.Layouts.IN_FRONT) : out;
+        return naming != null && writesLayouts() ? out.with(ValueWriter.Layouts.IN_FRONT) : out;
     }
 
     /**
@@ -198,23 +212,20 @@ public final class ValueCodec {
 
     /** As {@link #encode(Object, String)}; the path is asked for only if there is a message. */
     public byte[] encode(@Nullable Object value, Supplier<String> path) {
-        return !isShared ? encode(wholeWriter(), value, path) : encodeShared(this::wholeWriter, value, path);
+        return layouts != Layouts.MINIMAL
+                ? encode(wholeWriter(), value, path)
+                : encodeShared(this::wholeWriter, value, path);
     }
 
     private byte[] encodeShared(Supplier<ValueWriter> writers, @Nullable Object value, Supplier<String> path) {
         try {
             return encode(writers.get().strict(), value, path);
-        } catch (OperationRefusedException inOldestFormat) {
-            return encode(writers.get().forGraph(convertingVersion()), value, path);
+        } catch (OperationRefusedException wouldChange) {
+            return encode(writers.get().exact(true), value, path);
         }
     }
 
-    /** Returns the version that a shared value gets if it needs a converter. */
-    private int convertingVersion() {
-        return isShared ? GraphFeature.TYPE_CODECS.version() : version;
-    }
-
-    /** As {@link #encode(Object)} without any converter, so that equal lists and records have the bytes that they always had. */
+    /** As {@link #encode(Object)} without any converter, so that equal lists and records have equal bytes in every process. */
     public byte[] encodeKey(@Nullable Object key) {
         return encode(wholeWriter().with((Converters) null), key, () -> rootOf(key));
     }
@@ -223,7 +234,7 @@ public final class ValueCodec {
     public byte[] encodeState(@Nullable Object value, Set<Class<?>> classes) {
         Supplier<ValueWriter> writers =
                 () -> prepare(ValueWriter.keeping(Integer.MAX_VALUE)).forState(classes);
-        return !isShared
+        return layouts != Layouts.MINIMAL
                 ? encode(writers.get(), value, () -> rootOf(value))
                 : encodeShared(writers, value, () -> rootOf(value));
     }
@@ -379,7 +390,7 @@ public final class ValueCodec {
         if (copy != null) {
             return copy;
         }
-        ValueCodec exact = forGraph(convertingVersion());
+        ValueCodec exact = new ValueCodec(this, naming, conventions, Layouts.NONE);
         Optional<byte[]> small = exact.encodeWithoutBlobs(value, SMALL_COPY);
         return small.isPresent() ? decodeOwn(small.get()) : exact.copyInPieces(value);
     }

@@ -39,7 +39,7 @@ final class ValueReader extends ByteReader {
     private int typeCount;
     private Map<Integer, Layout> layouts = Map.of();
 
-    /** Above 0 while classes must be as they were. Libraries place and group objects by their bytes or their components. */
+    /** Above 0 while users' classes must be as they were. Libraries place and group objects by their bytes or their components. */
     private int exactDepth;
 
     private boolean isState;
@@ -252,7 +252,7 @@ final class ValueReader extends ByteReader {
     /** How to read the members of an object; null if its class has not changed. */
     @Nullable
     Migration migration(StoredType type, Members present, int shape) {
-        if (exactDepth > 0 || present.isOfLibrary()) {
+        if (exactDepth > 0 && !present.isOfLibrary()) {
             if (shape != present.shape()) {
                 throw present.changed();
             }
@@ -266,7 +266,13 @@ final class ValueReader extends ByteReader {
     /** The next value, which is a member of an object that has its class. */
     @Nullable
     Object member(Members of) {
-        int exact = of.isOfLibrary() && !isState ? 1 : 0;
+        return of.isOfLibrary() ? libraryMember() : value(null);
+    }
+
+    /** The next value, which is a member of a library's object. */
+    @Nullable
+    Object libraryMember() {
+        int exact = isState ? 0 : 1;
         exactDepth += exact;
         Object value = value(null);
         exactDepth -= exact;
@@ -275,8 +281,8 @@ final class ValueReader extends ByteReader {
 
     /** The members of an object whose class has changed, as {@link Migration#read} gives them. */
     @Nullable
-    Object[] members(Migration migration, IntFunction<@Nullable Object> initial) {
-        return migration.read(() -> value(null), () -> value(MemberFilter.ALL), initial);
+    Object[] members(Members of, Migration migration, IntFunction<@Nullable Object> initial) {
+        return migration.read(() -> member(of), () -> value(MemberFilter.ALL), initial);
     }
 
     /** Refuses a set or map that has become smaller because its keys differed only in members that are gone. */

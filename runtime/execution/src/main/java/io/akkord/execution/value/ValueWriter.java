@@ -2,8 +2,7 @@ package io.akkord.execution.value;
 
 import io.akkord.api.Portable;
 import io.akkord.api.internal.ApiAccess;
-import io.akkord.api.internal.GraphFeature;
-import io.akkord.core.graph.FormatVersion;
+import io.akkord.core.graph.Conventions;
 import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.execution.value.bytes.ByteSink;
@@ -23,7 +22,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one value in the format of a graph's version, and keeps what it has said about the value's classes and their enclosing
+ * Writes one value by the conventions of a graph, and keeps what it has said about the value's classes and their enclosing
  * objects. Used by one thread.
  */
 final class ValueWriter extends ByteWriter {
@@ -41,9 +40,8 @@ final class ValueWriter extends ByteWriter {
 
     private int depth;
     private Layouts layouts = Layouts.NOWHERE;
-    private int graphVersion = FormatVersion.CURRENT;
-    private boolean keepsRules = true;
-    private boolean converts = true;
+    private @Nullable String release;
+    private boolean isExact = true;
     private boolean isStrict;
     private @Nullable Converters converters;
 
@@ -76,10 +74,13 @@ final class ValueWriter extends ByteWriter {
         return new ValueWriter(drain);
     }
 
-    ValueWriter forGraph(int version) {
-        graphVersion = version;
-        keepsRules = GraphFeature.REPLAYABLE_COLLECTIONS.isIn(version);
-        converts = GraphFeature.TYPE_CODECS.isIn(version);
+    ValueWriter following(Conventions conventions) {
+        release = conventions.storedBy().orElse(null);
+        return this;
+    }
+
+    ValueWriter exact(boolean is) {
+        isExact = is;
         return this;
     }
 
@@ -88,7 +89,7 @@ final class ValueWriter extends ByteWriter {
         return this;
     }
 
-    /** Makes it refuse what an older format would change, instead of warning. */
+    /** Makes it refuse what a lenient writer would change, instead of warning. */
     ValueWriter strict() {
         isStrict = true;
         return this;
@@ -98,9 +99,9 @@ final class ValueWriter extends ByteWriter {
         return isStrict;
     }
 
-    /** Whether it writes converted values and constants, which the releases cannot read. */
-    boolean converts() {
-        return converts;
+    /** Whether it writes converted values, constants, the rules of collections and back references. */
+    boolean isExact() {
+        return isExact;
     }
 
     @Nullable
@@ -110,15 +111,15 @@ final class ValueWriter extends ByteWriter {
 
     /** Whether a converter restores a collection as a class that a declared type can hold. */
     boolean restores(Class<?> declared, Object value) {
-        Converter converter = converts ? converter(value.getClass()) : null;
+        Converter converter = isExact ? converter(value.getClass()) : null;
         return converter != null
                 && Supertypes.from(value.getClass())
                         .anyMatch(type -> type.getName().equals(converter.name()) && declared.isAssignableFrom(type));
     }
 
-    /** Refuses a value whose copy would differ. An older graph only gets a warning, because it may have recorded such a value. */
+    /** Refuses a value whose copy would differ. A lenient writer only warns. */
     void inexact(Class<?> type, String reason) {
-        if (converts || isStrict) {
+        if (isExact || isStrict) {
             throw new Unencodable(type.getName() + " cannot be encoded, because " + reason);
         }
         Notices.once(
@@ -134,16 +135,11 @@ final class ValueWriter extends ByteWriter {
         return owners == null || owners.isEmpty() ? null : owners.get(owners.size() - 1);
     }
 
-    /** Whether it writes the rules of collections and back references, which the releases cannot read. */
-    boolean keepsRules() {
-        return keepsRules;
-    }
-
     /** Returns a new writer for a part of this value, whose bytes are only compared. */
     ValueWriter forComparison() {
         ValueWriter part = keeping(Integer.MAX_VALUE);
-        part.keepsRules = keepsRules;
-        part.converts = converts;
+        part.isExact = isExact;
+        part.release = release;
         part.converters = converters;
         part.owners = owners == null || owners.isEmpty() ? null : new ArrayList<>(owners);
         return part;
@@ -169,7 +165,7 @@ final class ValueWriter extends ByteWriter {
     /** Writes a reference if the fields of this very object are being written, and returns whether they are. */
     @SuppressWarnings("ReferenceEquality") // An equal object is not the enclosing one.
     boolean backReference(@Nullable Object value) {
-        List<Object> open = keepsRules && owners != null ? owners : List.of();
+        List<Object> open = isExact && owners != null ? owners : List.of();
         for (int inside = 0; inside < open.size(); inside++) {
             if (open.get(open.size() - 1 - inside) == value) {
                 oneByte(Tags.BACK_REFERENCE);
@@ -180,8 +176,10 @@ final class ValueWriter extends ByteWriter {
         return false;
     }
 
-    int graphVersion() {
-        return graphVersion;
+    /** Returns the earlier release whose records it writes, or null. */
+    @Nullable
+    String release() {
+        return release;
     }
 
     ValueWriter with(Layouts place) {
@@ -209,8 +207,10 @@ final class ValueWriter extends ByteWriter {
 
     /** Writes a value into a new writer, so that it can be read without what stands before it here. */
     ValueWriter apart(@Nullable Object value, ValueWriter own) {
-        own.layouts = layouts == Layouts.AT_FIRST_USE && libraryDepth == 0 ? layouts : Layouts.NOWHERE;
-        own.forGraph(graphVersion);
+        own.layouts = layouts == Layouts.AT_FIRST_USE ? layouts : Layouts.NOWHERE;
+        own.libraryDepth = libraryDepth;
+        own.isExact = isExact;
+        own.release = release;
         own.converters = converters;
         own.isStrict = isStrict;
         own.depth = depth;
@@ -263,12 +263,7 @@ final class ValueWriter extends ByteWriter {
 
     /** A class: its name and shape the first time, afterwards its place among the first 64 classes of the value. */
     void type(Class<?> type, byte[] described) {
-        type(type, type, described);
-    }
-
-    /** @param identity tells the shapes apart with which objects of one class are written */
-    void type(Class<?> type, Object identity, byte[] described) {
-        if (isNew(identity)) {
+        if (isNew(type)) {
             if (stateClasses != null) {
                 stateClasses.add(type);
             }
@@ -276,7 +271,7 @@ final class ValueWriter extends ByteWriter {
         }
     }
 
-    /** Like a class, for the name and the kind of a converter. */
+    /** Like a class, for a name with the kind of its converter or with a stored shape. */
     void type(String name, int kind) {
         if (isNew(Map.entry(name, kind))) {
             text(name);
@@ -302,26 +297,48 @@ final class ValueWriter extends ByteWriter {
         return true;
     }
 
-    /** Begins a record or an object of fields, before its tag. What a library's object holds gets no layouts. */
+    /** Begins a record or an object of fields, before its tag. */
     void enter(Members members) {
-        enter();
-        if (members.isOfLibrary()) {
-            libraryDepth++;
-        } else {
+        if (!members.isOfLibrary()) {
+            enter();
             describe(members.layout());
+            return;
         }
+        // A state has a value for each key, which the names would outweigh.
+        if (release == null && stateClasses == null) {
+            add(members.layout());
+        }
+        enterLibrary();
     }
 
     void leave(Members members) {
-        leave();
         if (members.isOfLibrary()) {
-            libraryDepth--;
+            leaveLibrary();
+        } else {
+            leave();
         }
     }
 
-    /** Writes a layout unless the value has it already; before the tag of an object. */
+    void enterLibrary() {
+        enter();
+        libraryDepth++;
+    }
+
+    void leaveLibrary() {
+        leave();
+        libraryDepth--;
+    }
+
+    /** Names the members of a user's class before the tag of an object, unless that is inside a library's object. */
     void describe(Layout layout) {
-        if (layouts == Layouts.NOWHERE || (libraryDepth > 0 && stateClasses == null)) {
+        if (libraryDepth == 0 || stateClasses != null) {
+            add(layout);
+        }
+    }
+
+    /** Writes a layout unless the value has it already. */
+    private void add(Layout layout) {
+        if (layouts == Layouts.NOWHERE) {
             return;
         }
         List<Layout> known = described;

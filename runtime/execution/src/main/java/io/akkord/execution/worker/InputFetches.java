@@ -9,7 +9,6 @@ import io.akkord.execution.log.LogFields;
 import io.akkord.execution.transfer.PartsRequest;
 import io.akkord.execution.transfer.Relay;
 import io.akkord.execution.transfer.TransferException;
-import io.akkord.execution.value.ValueCodec;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -103,14 +102,14 @@ final class InputFetches {
     /** Fetches parts of several results in one request. */
     CompletionStage<Runnable> fetchParts(WorkerAddress from, String graph, int[] tasks, int[][] parts) {
         PartsArrival arrival = new PartsArrival(target(graph), tasks, parts);
-        ValueCodec codec = worker.codec(graph);
+
         return arrival.answer(
                         Way.FETCH,
                         () -> worker.transferClient()
                                 .fetchParts(
                                         from.transferHost(),
                                         from.transferPort(),
-                                        new PartsRequest(graph, tasks, parts, codec.writesLayouts()),
+                                        new PartsRequest(graph, tasks, parts),
                                         arrival.intake(),
                                         arrival::keep)
                                 .thenApply(failures -> {

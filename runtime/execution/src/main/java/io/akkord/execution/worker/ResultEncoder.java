@@ -2,7 +2,6 @@ package io.akkord.execution.worker;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.OperationRefusedException;
-import io.akkord.api.Parts;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.api.internal.scratch.ScratchFile;
 import io.akkord.core.message.Completions;
@@ -77,14 +76,7 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
                         + " bytes, which is more than 1 TiB; split it across several tasks, for example by"
                         + " using smaller partitions");
             }
-            boolean isParts = value instanceof ResultSnapshot.Shared shared && shared.value() instanceof Parts;
-            if (digest.size() > EncodedValue.MOST_IN_ARRAY
-                    && !codec.writesLayouts()
-                    && (place != Completions.HELD || isParts || !measure.files().isEmpty())) {
-                throw new OperationRefusedException(
-                        "the result has " + digest.size()
-                                + " bytes, and a graph that release 0.2 has stored allows 2 GiB; split it across several tasks, or submit a new graph");
-            }
+
             return new Encoded(value, digest.size(), digest.crc32c(), place, NOT_INLINE, measure.files());
         }
     }

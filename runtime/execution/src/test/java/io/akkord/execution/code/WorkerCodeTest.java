@@ -9,7 +9,7 @@ import io.akkord.api.Task;
 import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.attribute.AttributeKeys;
-import io.akkord.core.graph.FormatVersion;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.allow.AllowList;
@@ -29,6 +29,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -257,12 +258,12 @@ class WorkerCodeTest {
     }
 
     @Test
-    void resultsHaveNoNewerFormatThanTheClientOfTheirGraphReads() throws IOException {
-        ProgramCode program = sent(compiled(1));
-        for (ProgramCode each : List.of(program, ProgramCode.NONE)) {
-            assertThat(worker().of(each).codec().writesLayouts()).isFalse();
-            assertThat(worker().of(each.reading(FormatVersion.CURRENT)).codec().writesLayouts())
-                    .isTrue();
+    void resultsFollowTheConventionsOfTheirGraph() throws IOException {
+        Conventions lenient = new Conventions(Optional.empty(), true, true, true);
+        for (ProgramCode each : List.of(sent(compiled(1)), ProgramCode.NONE)) {
+            assertThat(worker().of(each).codec().conventions()).isEqualTo(Conventions.DEFAULT);
+            assertThat(worker().of(each.following(lenient)).codec().conventions())
+                    .isEqualTo(lenient);
         }
     }
 

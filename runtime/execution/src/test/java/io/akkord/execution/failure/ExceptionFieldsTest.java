@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.RemoteException;
 import io.akkord.api.TaskFailedException;
-import io.akkord.core.graph.FormatVersion;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.message.Failure;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.task.Failures;
@@ -83,7 +83,7 @@ class ExceptionFieldsTest {
     }
 
     private static ValueCodec codec(AllowList allowed) {
-        return new ValueCodec(allowed, ExceptionFieldsTest.class.getClassLoader()).forGraph(FormatVersion.CURRENT);
+        return new ValueCodec(allowed, ExceptionFieldsTest.class.getClassLoader()).forGraph(Conventions.DEFAULT);
     }
 
     private static Throwable there(Throwable thrown) {
@@ -169,14 +169,6 @@ class ExceptionFieldsTest {
         assertThat(Failures.toThrowable(
                         failure, codec(AllowList.of(List.of(Holding.class.getName(), Order.class.getName())))))
                 .isInstanceOf(Holding.class);
-    }
-
-    @Test
-    void theOldestFormatHasNoFields() {
-        Failure failure = Failures.of(new Declined("declined", 51), CODEC.forGraph(FormatVersion.OLDEST));
-
-        assertThat(failure.stack()).isEqualTo(failure.frames());
-        assertThat(Failures.toThrowable(failure, CODEC)).isInstanceOf(Declined.class);
     }
 
     @Test

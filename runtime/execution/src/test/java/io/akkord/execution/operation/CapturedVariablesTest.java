@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
+import io.akkord.core.graph.Conventions;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.log.Logged;
 import io.akkord.execution.value.ValueCodec;
@@ -14,6 +15,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -47,28 +49,29 @@ class CapturedVariablesTest {
         loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, Task.class.getClassLoader());
     }
 
-    private static void encode(String lambda, int version) throws ReflectiveOperationException {
+    private static void encode(String lambda, boolean isLenient) throws ReflectiveOperationException {
         Class<?> holder = loader.loadClass("kotlin.jvm.internal.Ref$IntRef");
         Object function = holder.getDeclaringClass()
                 .getMethod(lambda, holder)
                 .invoke(null, holder.getConstructor().newInstance());
-        new OperationEncoder(new ValueCodec(AllowList.everything(), loader).forGraph(version))
+        new OperationEncoder(new ValueCodec(AllowList.everything(), loader)
+                        .forGraph(new Conventions(Optional.empty(), isLenient, true, true)))
                 .operation((Operation) function, Task.Kind.CALL);
     }
 
     @Test
     void aLambdaMayReadACapturedVariableButNotAssignToIt() throws ReflectiveOperationException {
-        encode("reads", 4);
+        encode("reads", false);
 
-        assertThatThrownBy(() -> encode("assigns", 4))
+        assertThatThrownBy(() -> encode("assigns", false))
                 .isInstanceOf(OperationRefusedException.class)
                 .hasMessageContaining("assigns to a captured var");
-        assertThatThrownBy(() -> encode("nests", 4)).hasMessageContaining("assigns to a captured var");
+        assertThatThrownBy(() -> encode("nests", false)).hasMessageContaining("assigns to a captured var");
     }
 
     @Test
     void anOlderGraphOnlyWarnsOfTheAssignment() {
-        assertThat(Logged.during(() -> encode("assigns", 3)))
+        assertThat(Logged.during(() -> encode("assigns", true)))
                 .singleElement()
                 .asString()
                 .contains("captured var");

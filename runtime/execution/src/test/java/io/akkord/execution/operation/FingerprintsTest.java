@@ -8,7 +8,6 @@ import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
 import io.akkord.api.internal.reference.UnreadableClassError;
 import io.akkord.core.graph.CodeFingerprint;
-import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
@@ -222,7 +221,7 @@ class FingerprintsTest {
     void aLambdaWithTheFingerprintOfItsClassFileIsKnownOnlyWhileThatIsTheSame() throws Throwable {
         Build before = build(Map.of());
         Build after = withUnrelatedEdits();
-        OperationSpec stored = before.spec("lambda", FormatVersion.OLDEST);
+        OperationSpec stored = before.spec("lambda", 2);
 
         assertThat(before.resolver().verify(stored)).isEmpty();
         assertThat(before.resolver().stableName(stored))
@@ -249,7 +248,7 @@ class FingerprintsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {FormatVersion.OLDEST, 3, 4})
+    @ValueSource(ints = {2, 3, 4})
     void anEditedLambdaOfAnyVersionHasCandidatesAndTheChosenOneRuns(int version) throws Throwable {
         OperationSpec stored = build(Map.of()).spec("lambda", version);
         Build after = build(Map.of(1, "if (Boolean.getBoolean(\"never\")) return amount -> \"another\";", 2, "5"));

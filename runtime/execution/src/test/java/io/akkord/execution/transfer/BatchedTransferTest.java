@@ -24,8 +24,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class BatchedTransferTest {
@@ -79,10 +77,9 @@ class BatchedTransferTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void eachResultOfABatchHasItsOwnOutcome(boolean isBatched) throws Exception {
-        PartsRequest request = request(isBatched, 2, 7, MISSING, 8, BREAKING, FAILING, 9);
+    @Test
+    void eachResultOfABatchHasItsOwnOutcome() throws Exception {
+        PartsRequest request = request(2, 7, MISSING, 8, BREAKING, FAILING, 9);
         Map<Integer, Throwable> failures =
                 fetch(client(1, PATIENCE), server(4), request).get();
         assertThat(arrived)
@@ -94,7 +91,7 @@ class BatchedTransferTest {
 
     @Test
     void aBatchOfAnySizeTakesOneConnection() throws Exception {
-        PartsRequest request = request(true, 1000, IntStream.range(0, 70).toArray());
+        PartsRequest request = request(1000, IntStream.range(0, 70).toArray());
         assertThat(fetch(client(4, PATIENCE), server(4), request).get()).isEmpty();
         assertThat(arrived.get(69)).hasSize(1000).endsWith("69/999");
         assertThat(connects.availablePermits()).isOne();
@@ -104,7 +101,7 @@ class BatchedTransferTest {
     void aDeadWorkerIsTriedOnceForAWholeBatch() throws Exception {
         TransferServer server = server(4);
         server.close();
-        assertThat(fetch(client(1, PATIENCE), server, request(true, 1, 1, 2, 3)).get())
+        assertThat(fetch(client(1, PATIENCE), server, request(1, 1, 2, 3)).get())
                 .hasSize(3);
         assertThat(connects.availablePermits()).isOne();
     }
@@ -114,13 +111,13 @@ class BatchedTransferTest {
         TransferServer busy = server(100);
         TransferClient crowd = client(ServerLoad.MOST_SENDING, PATIENCE);
         for (int i = 0; i < ServerLoad.MOST_SENDING; i++) {
-            fetch(crowd, busy, request(true, 1, BLOCKING));
+            fetch(crowd, busy, request(1, BLOCKING));
         }
         blocked.acquire(ServerLoad.MOST_SENDING);
         TransferClient late = client(1, PATIENCE);
-        CompletableFuture<Map<Integer, Throwable>> waiting = fetch(late, busy, request(true, 1, 1));
-        assertThat(fetch(late, server(4), request(true, 1, 1)).get()).isEmpty();
-        assertThat(fetch(client(1, PATIENCE), busy, request(false, 1, 1)).get())
+        CompletableFuture<Map<Integer, Throwable>> waiting = fetch(late, busy, request(1, 1));
+        assertThat(fetch(late, server(4), request(1, 1)).get()).isEmpty();
+        assertThat(fetch(client(1, PATIENCE), busy, request(1, 1)).get())
                 .as("an earlier release")
                 .isEmpty();
         assertThat(waiting).isNotDone();
@@ -134,7 +131,7 @@ class BatchedTransferTest {
         List<CompletableFuture<Map<Integer, Throwable>>> all = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             TransferClient client = client(2, PATIENCE);
-            IntStream.range(0, 10).forEach(task -> all.add(fetch(client, server, request(true, 1, task))));
+            IntStream.range(0, 10).forEach(task -> all.add(fetch(client, server, request(1, task))));
         }
         assertThat(all).allSatisfy(fetch -> assertThat(fetch.get()).isEmpty());
         assertThat(server.connections()).isLessThanOrEqualTo(2);
@@ -146,12 +143,12 @@ class BatchedTransferTest {
         List<TransferServer> servers = new ArrayList<>();
         for (int i = 0; i <= PeerConnections.MOST_IDLE; i++) {
             servers.add(server(4));
-            fetch(client, servers.get(i), request(true, 1, 1)).get();
+            fetch(client, servers.get(i), request(1, 1)).get();
         }
         connects.drainPermits();
-        fetch(client, servers.get(1), request(true, 1, 1)).get();
+        fetch(client, servers.get(1), request(1, 1)).get();
         assertThat(connects.availablePermits()).isZero();
-        fetch(client, servers.get(0), request(true, 1, 1)).get();
+        fetch(client, servers.get(0), request(1, 1)).get();
         assertThat(connects.availablePermits()).isOne();
     }
 
@@ -172,10 +169,10 @@ class BatchedTransferTest {
         }
     }
 
-    private static PartsRequest request(boolean isBatched, int count, int... tasks) {
+    private static PartsRequest request(int count, int... tasks) {
         int[][] parts = new int[tasks.length][];
         Arrays.fill(parts, IntStream.range(0, count).toArray());
-        return new PartsRequest("g", tasks, parts, isBatched);
+        return new PartsRequest("g", tasks, parts);
     }
 
     private CompletableFuture<Map<Integer, Throwable>> fetch(

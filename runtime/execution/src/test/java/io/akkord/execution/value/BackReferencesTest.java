@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
 import io.akkord.api.OperationRefusedException;
+import io.akkord.core.graph.Conventions;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.layout.Classless;
 import io.akkord.execution.value.type.UndecodableException;
@@ -13,13 +14,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class BackReferencesTest {
 
+    private static final Conventions LENIENT = new Conventions(Optional.empty(), true, true, true);
+
     private final ValueCodec codec =
-            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(4);
+            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(Conventions.DEFAULT);
 
     static final class Order {
         @JsonManagedReference
@@ -110,8 +114,8 @@ class BackReferencesTest {
         Folder root = new Folder();
         root.add();
 
-        assertThatThrownBy(() -> codec.forGraph(3).encode(root)).isInstanceOf(OperationRefusedException.class);
-        assertThatThrownBy(() -> codec.forGraph(3).encode(order())).isInstanceOf(OperationRefusedException.class);
+        assertThatThrownBy(() -> codec.forGraph(LENIENT).encode(root)).isInstanceOf(OperationRefusedException.class);
+        assertThatThrownBy(() -> codec.forGraph(LENIENT).encode(order())).isInstanceOf(OperationRefusedException.class);
     }
 
     @Test

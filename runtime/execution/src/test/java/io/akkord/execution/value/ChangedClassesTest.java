@@ -9,7 +9,7 @@ import io.akkord.api.Parts;
 import io.akkord.api.Task;
 import io.akkord.api.internal.memory.DiskReserve;
 import io.akkord.core.graph.CompiledGraph;
-import io.akkord.core.graph.FormatVersion;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentComparison;
 import io.akkord.core.graph.compiler.GraphCompiler;
@@ -133,7 +133,7 @@ class ChangedClassesTest {
         }
 
         ValueCodec codec() {
-            return oldest.forGraph(FormatVersion.CURRENT);
+            return oldest.forGraph(Conventions.DEFAULT);
         }
 
         Object make(String what) {

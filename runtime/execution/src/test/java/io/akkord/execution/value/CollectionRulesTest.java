@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.OperationRefusedException;
+import io.akkord.core.graph.Conventions;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.log.Logged;
 import java.util.AbstractMap;
@@ -15,6 +16,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,8 +27,10 @@ import org.junit.jupiter.api.Test;
 
 class CollectionRulesTest {
 
+    private static final Conventions LENIENT = new Conventions(Optional.empty(), true, true, true);
+
     private final ValueCodec codec =
-            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(4);
+            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(Conventions.DEFAULT);
 
     static final class Latest extends LinkedHashMap<String, Integer> {
         @Override
@@ -262,12 +266,12 @@ class CollectionRulesTest {
                 Collections.singleton("key"),
                 holding(filled(new LinkedHashMap<>())));
 
-        assertThat(codec.encode(plain)).isEqualTo(codec.forGraph(3).encode(plain));
+        assertThat(codec.encode(plain)).isEqualTo(codec.forGraph(LENIENT).encode(plain));
     }
 
     @Test
     void olderGraphsGetTheElementsAsTheyDidBefore() {
-        ValueCodec older = codec.forGraph(3);
+        ValueCodec older = codec.forGraph(LENIENT);
         byte[] plain = older.encode(filled(new LinkedHashMap<>()));
 
         assertThat(older.encode(ignoringCase())).isEqualTo(plain);

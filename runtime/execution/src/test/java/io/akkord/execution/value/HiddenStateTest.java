@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.akkord.api.OperationRefusedException;
+import io.akkord.core.graph.Conventions;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.log.Logged;
 import java.io.ObjectOutputStream;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class HiddenStateTest {
 
     private final ValueCodec codec =
-            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(4);
+            new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(Conventions.DEFAULT);
 
     static final class Level {
         static final Level HIGH = new Level("high");

@@ -35,12 +35,14 @@ import com.google.protobuf.Struct;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.Value;
 import io.akkord.api.OperationRefusedException;
+import io.akkord.core.graph.Conventions;
 import io.akkord.execution.allow.AllowList;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -55,13 +57,15 @@ import tools.jackson.databind.node.ObjectNode;
 
 class LibraryValuesTest {
 
+    private static final Conventions LENIENT = new Conventions(Optional.empty(), true, true, true);
+
     private static final ClassLoader LOADER = LibraryValuesTest.class.getClassLoader();
 
     /** No class of a library is on its list. */
-    private final ValueCodec codec =
-            new ValueCodec(AllowList.of(List.of(LibraryValuesTest.class.getName())), LOADER).forGraph(4);
+    private final ValueCodec codec = new ValueCodec(AllowList.of(List.of(LibraryValuesTest.class.getName())), LOADER)
+            .forGraph(Conventions.DEFAULT);
 
-    private final ValueCodec released = new ValueCodec(AllowList.everything(), LOADER).forGraph(3);
+    private final ValueCodec released = new ValueCodec(AllowList.everything(), LOADER).forGraph(LENIENT);
 
     record Basket(ImmutableList<String> items) {}
 

@@ -7,6 +7,7 @@ import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Parts;
 import io.akkord.api.Task;
 import io.akkord.api.TypeCodec;
+import io.akkord.core.graph.Conventions;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.inline.InlineSession;
@@ -20,11 +21,14 @@ import java.nio.file.Path;
 import java.text.SimpleDateFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TypeCodecTest {
+
+    private static final Conventions LENIENT = new Conventions(Optional.empty(), true, true, true);
 
     @TempDir
     Path directory;
@@ -69,7 +73,7 @@ class TypeCodecTest {
     }
 
     private ValueCodec codec(String... codecs) throws IOException {
-        return new ValueCodec(AllowList.everything(), registering(codecs)).forGraph(4);
+        return new ValueCodec(AllowList.everything(), registering(codecs)).forGraph(Conventions.DEFAULT);
     }
 
     @Test
@@ -127,7 +131,8 @@ class TypeCodecTest {
 
     @Test
     void anOlderGraphGetsNoNewFormat() {
-        assertThatThrownBy(() -> codec(Formats.class.getName()).forGraph(3).encode(format("yyyy")))
+        assertThatThrownBy(
+                        () -> codec(Formats.class.getName()).forGraph(LENIENT).encode(format("yyyy")))
                 .hasMessageContaining("submit a new graph");
     }
 }

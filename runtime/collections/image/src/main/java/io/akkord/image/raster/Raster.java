@@ -1,6 +1,5 @@
 package io.akkord.image.raster;
 
-import io.akkord.api.internal.Added;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -18,12 +17,7 @@ import java.util.Optional;
  * @param pixels exactly {@code width * height * channels} values
  * @param lowBytes the lower byte of each sample, if the raster has 16 bits per sample
  */
-public record Raster(
-        int width,
-        int height,
-        int channels,
-        byte[] pixels,
-        @Added Optional<byte[]> lowBytes) {
+public record Raster(int width, int height, int channels, byte[] pixels, Optional<byte[]> lowBytes) {
 
     /**
      * Creates a raster without copying its samples.

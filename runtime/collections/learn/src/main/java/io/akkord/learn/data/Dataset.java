@@ -4,8 +4,6 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Parts;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.internal.Cut;
 import io.akkord.learn.data.internal.DatasetTraits;
@@ -48,7 +46,7 @@ public record Dataset(
         List<Transform> transforms,
         Optional<String> gap,
         boolean isWeighted,
-        @Added Optional<DatasetTraits> traits) {
+        Optional<DatasetTraits> traits) {
 
     /** Rows with fewer features are always dense. */
     private static final int FEWEST_SPARSE_FEATURES = 64;
@@ -132,13 +130,9 @@ public record Dataset(
         Task<Dataset> self = Task.literal(this);
         return partitions.stream()
                 .map(partition -> partition.read(target))
-                .map(read -> {
-                    Task<Examples> dense = transforms.isEmpty() ? read : Task.combine(Dataset::transformed, self, read);
-                    return sparse
-                            ? Task.combine(Dataset::transformedSparsely, self, read)
-                                    .before(GraphFeature.SPARSE_DATASETS, () -> dense)
-                            : dense;
-                })
+                .map(read -> sparse
+                        ? Task.combine(Dataset::transformedSparsely, self, read)
+                        : transforms.isEmpty() ? read : Task.combine(Dataset::transformed, self, read))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package io.akkord.learn.data;
 
-import io.akkord.api.internal.Added;
 import io.akkord.image.raster.ImageStep;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +24,10 @@ public record ImagePreprocessing(
         int shorterSide,
         List<Double> means,
         List<Double> deviations,
-        @Added Optional<ChannelOrder> channelOrder,
-        @Added Optional<Range> range,
-        @Added Optional<Letterbox> letterbox,
-        @Added Optional<ImageStep.Filter> filter) {
+        Optional<ChannelOrder> channelOrder,
+        Optional<Range> range,
+        Optional<Letterbox> letterbox,
+        Optional<ImageStep.Filter> filter) {
 
     /** Selects the order of the colors in a network's input. */
     public enum ChannelOrder {

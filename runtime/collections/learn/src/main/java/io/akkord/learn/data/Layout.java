@@ -1,7 +1,5 @@
 package io.akkord.learn.data;
 
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -29,8 +27,8 @@ public record Layout(
         List<Integer> shape,
         List<String> names,
         List<String> texts,
-        @Added Optional<Map<String, String>> times,
-        @Added(requires = GraphFeature.IMAGE_VALUES) Optional<Integer> imageBits) {
+        Optional<Map<String, String>> times,
+        Optional<Integer> imageBits) {
 
     /** Creates a layout whose images, if it has any, keep all their bits. */
     public Layout(List<Integer> shape, List<String> names, List<String> texts, Optional<Map<String, String>> times) {

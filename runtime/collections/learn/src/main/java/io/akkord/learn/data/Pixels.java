@@ -1,7 +1,5 @@
 package io.akkord.learn.data;
 
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.image.Image;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
@@ -16,11 +14,7 @@ import java.util.Optional;
  * @param width the image width in pixels
  * @param imageBits the {@link Layout#imageBits()} of the model
  */
-public record Pixels(
-        int channels,
-        int height,
-        int width,
-        @Added(requires = GraphFeature.IMAGE_VALUES) Optional<Integer> imageBits) {
+public record Pixels(int channels, int height, int width, Optional<Integer> imageBits) {
 
     private static final double WHITE = 255;
 

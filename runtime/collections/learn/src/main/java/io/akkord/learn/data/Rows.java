@@ -1,6 +1,5 @@
 package io.akkord.learn.data;
 
-import io.akkord.api.internal.Added;
 import io.akkord.learn.data.internal.RowRefusals;
 import io.akkord.learn.data.internal.SparseRowsBuilder;
 import java.util.Arrays;
@@ -29,11 +28,7 @@ import java.util.stream.Stream;
  * @param sparseIndex the positions of the stored values if the rows are sparse, or empty for dense rows
  */
 public record Rows(
-        int count,
-        int width,
-        double[] numbers,
-        List<List<String>> texts,
-        @Added Optional<SparseIndex> sparseIndex) {
+        int count, int width, double[] numbers, List<List<String>> texts, Optional<SparseIndex> sparseIndex) {
 
     /** Sparse rows are made dense in slices of so many numbers. */
     private static final int DENSE_SLICE = 1 << 20;

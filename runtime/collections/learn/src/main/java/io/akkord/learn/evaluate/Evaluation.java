@@ -1,8 +1,6 @@
 package io.akkord.learn.evaluate;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
@@ -44,7 +42,7 @@ public record Evaluation(
         ConfusionMatrix confusion,
         List<Curve> curves,
         Residuals residuals,
-        @Added Optional<Map<String, Double>> scores) {
+        Optional<Map<String, Double>> scores) {
     static final int FAN_IN = 8;
 
     /** Creates an evaluation with immutable copies of the curves and scores. */
@@ -94,16 +92,13 @@ public record Evaluation(
      * @see CrossValidation
      */
     public static Task<Evaluation> of(Task<Model> model, Dataset test, Scorer... further) {
-        Task<Judge> judge = Task.literal(Judge.of(test));
+
         Scoring scoring = Scoring.of(test.target(), further);
         List<Task<Examples>> partitions = ClassWeighting.removed(test).sparseTasks();
-        Task<Evaluation> direct = scoring.evaluate(judge, model, partitions).checkpointed();
+
         // The names of a vocabulary may exceed what a task returns, so a worker takes them from the dataset.
-        return test.isSparse()
-                ? scoring.evaluate(Task.call(Judge::of, test), model, partitions)
-                        .checkpointed()
-                        .before(GraphFeature.REVISED_LEARNERS, () -> direct)
-                : direct;
+        Task<Judge> judge = test.isSparse() ? Task.call(Judge::of, test) : Task.literal(Judge.of(test));
+        return scoring.evaluate(judge, model, partitions).checkpointed();
     }
 
     /**

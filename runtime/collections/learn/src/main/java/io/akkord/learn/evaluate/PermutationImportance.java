@@ -2,7 +2,6 @@ package io.akkord.learn.evaluate;
 
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
@@ -29,11 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param seed the random seed for the shuffles
  * @param scorer the score to measure if it is not a {@link Metric} constant
  */
-public record PermutationImportance(
-        @Nullable Metric metric,
-        int repeats,
-        long seed,
-        @Added Optional<Scorer> scorer) {
+public record PermutationImportance(@Nullable Metric metric, int repeats, long seed, Optional<Scorer> scorer) {
     /** Values are shuffled within a pile, and in a small one too many would stay where they are. */
     private static final int LEAST_ROWS_A_PILE = 100;
 

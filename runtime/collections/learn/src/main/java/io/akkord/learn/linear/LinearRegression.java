@@ -1,7 +1,6 @@
 package io.akkord.learn.linear;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Target;
@@ -62,9 +61,7 @@ public record LinearRegression(double penalty) implements Learner {
                 MOST_PASSES);
         Task<LinearFit> fit =
                 training.fit(data, List.of(SquaredError.of(data, 0)), LinearTraining.usualShardBytes(data));
-        return Task.combine(LinearRegression::modelOf, Task.literal(data), fit)
-                .checkpointed()
-                .before(GraphFeature.REVISED_LEARNERS, () -> decomposed(data));
+        return Task.combine(LinearRegression::modelOf, Task.literal(data), fit).checkpointed();
     }
 
     /** Builds the model from an iterative solution. */

@@ -1,13 +1,10 @@
 package io.akkord.learn.linear;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.internal.fitting.DatasetShards;
-import io.akkord.learn.internal.fitting.FormerLearners;
 import io.akkord.learn.internal.fitting.Require;
 import io.akkord.learn.internal.fitting.UnsetOption;
 import io.akkord.learn.linear.internal.LinearFit;
@@ -38,11 +35,7 @@ import java.util.Optional;
  *     that it is not set
  */
 public record LogisticRegression(
-        double cost,
-        double tolerance,
-        int passes,
-        long pileBytes,
-        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes)
+        double cost, double tolerance, int passes, long pileBytes, Optional<Long> explicitShardBytes)
         implements Learner {
 
     private static final double USUAL_TOLERANCE = 1e-7;
@@ -127,11 +120,8 @@ public record LogisticRegression(
                 data,
                 List.of(Task.literal(LogisticLoss.of(data.counts()))),
                 UNSET_BYTES.given(pileBytes, explicitShardBytes).orElseGet(() -> LinearTraining.usualShardBytes(data)));
-        Task<Model> model = Task.combine(LogisticRegression::modelOf, Task.literal(data), fit)
+        return Task.combine(LogisticRegression::modelOf, Task.literal(data), fit)
                 .checkpointed();
-        model = FormerLearners.withStoredOptions(
-                model, this, new LogisticRegression(cost, tolerance, passes, pileBytes), data);
-        return model.before(GraphFeature.REVISED_LEARNERS, () -> FormerLearners.fit(this, data));
     }
 
     /** Builds the model from the solver's result. */

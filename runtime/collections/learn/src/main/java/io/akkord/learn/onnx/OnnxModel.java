@@ -1,6 +1,5 @@
 package io.akkord.learn.onnx;
 
-import io.akkord.api.internal.Added;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
@@ -51,8 +50,8 @@ public record OnnxModel(
         Target target,
         byte[] bytes,
         boolean givesScores,
-        @Added Optional<ImagePreprocessing> images,
-        @Added Optional<LearningCurve> learningCurve)
+        Optional<ImagePreprocessing> images,
+        Optional<LearningCurve> learningCurve)
         implements Model, Exportable {
     private static final String FILE = "model.onnx";
     private static final String SOFTMAX = "softmax";

@@ -1,7 +1,6 @@
 package io.akkord.learn.prepare;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
@@ -20,7 +19,7 @@ import java.util.stream.IntStream;
  *
  * @param columns the features to impute, or empty for all numeric features
  */
-public record Impute(@Added Optional<List<String>> columns) implements Preparation {
+public record Impute(Optional<List<String>> columns) implements Preparation {
 
     /** Creates a step with an immutable copy of the column names. */
     public Impute {

@@ -1,7 +1,6 @@
 package io.akkord.learn.prepare;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.array.Block;
 import io.akkord.array.Chunks;
@@ -73,8 +72,7 @@ public record Pca(int count) implements Preparation {
                     + " features, and takes at most " + (MOST_BYTES >> 20)
                     + " MiB for each; fit it to data.sample(...), or give fewer features or components");
         }
-        return Task.combine(Pca::iterated, Task.literal(this), Task.literal(data), Task.gather(data.sparseTasks()))
-                .before(GraphFeature.SPARSE_DATASETS, () -> decomposed(data));
+        return Task.combine(Pca::iterated, Task.literal(this), Task.literal(data), Task.gather(data.sparseTasks()));
     }
 
     /** Finds the components of sparse rows by Lanczos iteration. */

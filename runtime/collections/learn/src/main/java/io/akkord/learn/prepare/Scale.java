@@ -1,8 +1,6 @@
 package io.akkord.learn.prepare;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.prepare.internal.fitted.Feature;
@@ -20,7 +18,7 @@ import java.util.Optional;
  *
  * @param columns the features to scale, or empty for all numeric features
  */
-public record Scale(@Added Optional<List<String>> columns) implements Preparation {
+public record Scale(Optional<List<String>> columns) implements Preparation {
 
     /** Creates a step with an immutable copy of the column names. */
     public Scale {
@@ -36,12 +34,11 @@ public record Scale(@Added Optional<List<String>> columns) implements Preparatio
     public Task<Transform> fit(Dataset data) {
         Task<Dataset> given = Task.literal(data);
         Task<Moments> moments = Moments.ofAll(data);
-        Task<Transform> all = Task.combine(Scaling::of, given, moments);
+
         if (columns.isEmpty() && !data.isSparse()) {
-            return all;
+            return Task.combine(Scaling::of, given, moments);
         }
         Feature.choose(data.layout(), columns);
-        Task<Transform> some = Task.combine(Scaling::ofColumns, given, moments, Task.literal(columns));
-        return columns.isEmpty() ? some.before(GraphFeature.REVISED_LEARNERS, () -> all) : some;
+        return Task.combine(Scaling::ofColumns, given, moments, Task.literal(columns));
     }
 }

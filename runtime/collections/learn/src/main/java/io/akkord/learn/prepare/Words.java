@@ -1,15 +1,12 @@
 package io.akkord.learn.prepare;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.prepare.internal.fitted.Feature;
-import io.akkord.learn.prepare.internal.fitted.Frequencies;
 import io.akkord.learn.prepare.internal.fitted.WordCounts;
 import io.akkord.learn.prepare.internal.fitted.WordStatistics;
-import java.util.List;
 
 /**
  * Converts a string column to word counts with feature names such as {@code review:good}. A word consists of two or
@@ -36,19 +33,6 @@ public record Words(String column, int vocabulary) implements Preparation {
     public Task<Transform> fit(Dataset data) {
         Task<Feature> text = Task.literal(Feature.ofText(data.layout(), column));
         return Task.combine(
-                        WordCounts::fit,
-                        Task.literal(data),
-                        text,
-                        Task.literal(vocabulary),
-                        WordStatistics.ofAll(data, text))
-                .before(GraphFeature.SPARSE_DATASETS, () -> former(data, text));
-    }
-
-    private Task<Transform> former(Dataset data, Task<Feature> text) {
-        List<Task<Frequencies>> counted = data.tasks().stream()
-                .map(examples -> Task.combine(Frequencies::of, text, examples))
-                .toList();
-        Task<Frequencies> all = Task.reduce(counted, 8, Frequencies::plus);
-        return Task.combine(WordCounts::of, Task.literal(data), text, Task.literal(vocabulary), all);
+                WordCounts::fit, Task.literal(data), text, Task.literal(vocabulary), WordStatistics.ofAll(data, text));
     }
 }

@@ -4,7 +4,6 @@ import io.akkord.api.Parts;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
-import io.akkord.api.internal.Added;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
@@ -25,14 +24,7 @@ import java.util.stream.Stream;
  * @param number from 1 to {@code last}
  */
 @WorkerCallable
-record Round(
-        int number,
-        int last,
-        Metric metric,
-        int folds,
-        int factor,
-        long seed,
-        @Added Optional<Scorer> scorer) {
+record Round(int number, int last, Metric metric, int folds, int factor, long seed, Optional<Scorer> scorer) {
     /** Steps with more features may exceed the size of a call, so their dataset is stored instead. */
     private static final int MOST_FEATURES_IN_A_CALL = 2000;
 

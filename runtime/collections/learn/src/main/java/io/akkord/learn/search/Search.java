@@ -1,7 +1,6 @@
 package io.akkord.learn.search;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
@@ -37,12 +36,7 @@ import java.util.stream.IntStream;
  * @param scorer a score that takes precedence over {@code metric}, if present
  */
 public record Search(
-        List<Candidate> candidates,
-        Optional<Metric> metric,
-        int folds,
-        int factor,
-        long seed,
-        @Added Optional<Scorer> scorer)
+        List<Candidate> candidates, Optional<Metric> metric, int folds, int factor, long seed, Optional<Scorer> scorer)
         implements Learner {
     private static final int MOST_CANDIDATES = 10_000;
 

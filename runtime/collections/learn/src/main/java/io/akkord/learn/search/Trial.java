@@ -1,7 +1,6 @@
 package io.akkord.learn.search;
 
 import io.akkord.api.Standing;
-import io.akkord.api.internal.Added;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.evaluate.Metric;
 import io.akkord.learn.evaluate.Scorer;
@@ -28,7 +27,7 @@ public record Trial(
         @Nullable Metric metric,
         List<Double> scores,
         Optional<String> failure,
-        @Added Optional<Scorer> scorer) {
+        Optional<Scorer> scorer) {
 
     /** Creates a trial that was scored with a standard metric. */
     public Trial(int candidate, String title, int round, Metric metric, List<Double> scores, Optional<String> failure) {

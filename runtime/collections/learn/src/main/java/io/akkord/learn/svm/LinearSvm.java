@@ -1,12 +1,9 @@
 package io.akkord.learn.svm;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.internal.fitting.DatasetShards;
-import io.akkord.learn.internal.fitting.FormerLearners;
 import io.akkord.learn.internal.fitting.Logits;
 import io.akkord.learn.internal.fitting.Require;
 import io.akkord.learn.linear.LinearModel;
@@ -33,12 +30,7 @@ import java.util.stream.IntStream;
  * @param explicitShardBytes the value of {@code pileBytes} if it was set to 32 MiB, which otherwise means
  *     that it is not set
  */
-public record LinearSvm(
-        double cost,
-        double epsilon,
-        long pileBytes,
-        long seed,
-        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes)
+public record LinearSvm(double cost, double epsilon, long pileBytes, long seed, Optional<Long> explicitShardBytes)
         implements Learner {
 
     private static final String NAME = "a linear vector machine";
@@ -95,10 +87,7 @@ public record LinearSvm(
                 DatasetShards.UNSET_BYTES
                         .given(pileBytes, explicitShardBytes)
                         .orElseGet(() -> LinearTraining.usualShardBytes(data)));
-        Task<Model> model =
-                Task.combine(LinearSvm::modelOf, Task.literal(data), fit).checkpointed();
-        model = FormerLearners.withStoredOptions(model, this, new LinearSvm(cost, epsilon, pileBytes, seed), data);
-        return data.isWeighted() ? model : FormerLearners.superseded(NAME, model, () -> FormerLearners.fit(this, data));
+        return Task.combine(LinearSvm::modelOf, Task.literal(data), fit).checkpointed();
     }
 
     private List<Task<RowLoss>> losses(Dataset data) {

@@ -1,8 +1,6 @@
 package io.akkord.learn.svm;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
@@ -10,7 +8,6 @@ import io.akkord.learn.data.Needs;
 import io.akkord.learn.data.Split;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.internal.fitting.DatasetShards;
-import io.akkord.learn.internal.fitting.FormerLearners;
 import io.akkord.learn.internal.fitting.InnerSplits;
 import io.akkord.learn.internal.fitting.Require;
 import io.akkord.learn.internal.fitting.UnsetOption;
@@ -45,12 +42,7 @@ import java.util.stream.IntStream;
  * @param explicitShardRows the value of {@code pileRows} if it was set to 5,000, which otherwise means
  *     that it is not set
  */
-public record Svm(
-        Solver solver,
-        boolean hasProbabilities,
-        int pileRows,
-        long seed,
-        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Integer> explicitShardRows)
+public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long seed, Optional<Integer> explicitShardRows)
         implements Learner {
 
     private static final System.Logger LOG = System.getLogger(Svm.class.getName());
@@ -179,12 +171,7 @@ public record Svm(
                             + " MiB are too much for one task, so the SVM is fitted as a cascade of "
                             + shards(data) + " shards, which approximates the optimum");
         }
-        Task<Model> model = model(data, cascade(scaled, data), () -> margins(scaled, data));
-        model = FormerLearners.withStoredOptions(model, this, new Svm(solver, hasProbabilities, pileRows, seed), data);
-        return data.isWeighted()
-                ? model
-                : FormerLearners.superseded(
-                        NAME, model, () -> model(data, formerCascade(scaled, data), () -> formerMargins(scaled, data)));
+        return model(data, cascade(scaled, data), () -> margins(scaled, data));
     }
 
     private Task<String> cascade(Task<Solver> scaled, Dataset data) {
@@ -203,12 +190,6 @@ public record Svm(
             return Math.toIntExact(Math.min(data.count(), Math.max(byRows, byBytes)));
         }
         return given.isEmpty() ? 1 : (int) byRows;
-    }
-
-    private Task<String> formerCascade(Task<Solver> scaled, Dataset data) {
-        int piles = Math.max(DatasetShards.count(data, DatasetShards.USUAL_BYTES), (int)
-                DatasetShards.needed(data.count(), pileRows));
-        return Cascade.LIBSVM.of(scaled, data.dealt(piles, seed));
     }
 
     private Task<Model> model(Dataset data, Task<String> text, Supplier<List<Task<Examples>>> margins) {
@@ -244,15 +225,6 @@ public record Svm(
                 Calibration::margins,
                 cascade(Task.literal(solver), training),
                 test.sparseShards(1, seed).get(0));
-    }
-
-    private List<Task<Examples>> formerMargins(Task<Solver> scaled, Dataset data) {
-        return folds(data).stream()
-                .map(fold -> Task.combine(
-                        Calibration::margins,
-                        formerCascade(scaled, fold.training()),
-                        fold.test().whole()))
-                .toList();
     }
 
     private List<Split> folds(Dataset data) {

@@ -1,15 +1,12 @@
 package io.akkord.learn.tree;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Needs;
 import io.akkord.learn.data.Split;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.internal.fitting.DatasetShards;
-import io.akkord.learn.internal.fitting.FormerLearners;
 import io.akkord.learn.internal.fitting.Require;
 import io.akkord.learn.internal.fitting.UnsetOption;
 import io.akkord.learn.model.Learner;
@@ -59,9 +56,9 @@ public record Boosting(
         int stretch,
         long pileBytes,
         long seed,
-        @Added Optional<BoostingOptions> options,
-        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes,
-        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Integer> explicitStretch)
+        Optional<BoostingOptions> options,
+        Optional<Long> explicitShardBytes,
+        Optional<Integer> explicitStretch)
         implements Learner {
 
     private static final System.Logger LOG = System.getLogger(Boosting.class.getName());
@@ -359,17 +356,12 @@ public record Boosting(
         int trees = UNSET_STRETCH
                 .given(stretch, explicitStretch)
                 .orElseGet(() -> Math.max(USUAL_STRETCH, BoostingPlan.treesOfATask(data)));
-        Task<Model> model = Task.combine(
+        return Task.combine(
                 Boosting::model,
                 Task.literal(data),
                 Task.literal(plan),
                 shards,
                 plan.tasks(data, split, trees, shards));
-        model = FormerLearners.withStoredOptions(
-                model, this, new Boosting(rounds, rate, growth, stretch, pileBytes, seed, options), data);
-        return options.isPresent()
-                ? model
-                : FormerLearners.superseded("boosting", model, () -> FormerLearners.fit(this, data));
     }
 
     /** Builds the model from the completed rounds. */

@@ -1,12 +1,9 @@
 package io.akkord.learn.tree;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.internal.fitting.DatasetShards;
-import io.akkord.learn.internal.fitting.FormerLearners;
 import io.akkord.learn.internal.fitting.Require;
 import io.akkord.learn.internal.fitting.UnsetOption;
 import io.akkord.learn.model.Learner;
@@ -48,8 +45,8 @@ public record Forest(
         Growth growth,
         long pileBytes,
         long seed,
-        @Added Optional<Integer> leaves,
-        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Long> explicitShardBytes)
+        Optional<Integer> leaves,
+        Optional<Long> explicitShardBytes)
         implements Learner {
 
     /** The lowest limit that is chosen by default. */
@@ -176,9 +173,7 @@ public record Forest(
         ForestPlan plan = ForestPlan.of(data, trees, chosen, seed);
         Task<Integer> shards = plan.footprint()
                 .shards(data, DatasetShards.UNSET_BYTES.given(pileBytes, explicitShardBytes), trees, "trees");
-        Task<Model> model = Task.combine(Forest::model, Task.literal(data), shards, plan.tasks(data, shards));
-        model = FormerLearners.withStoredOptions(model, this, new Forest(trees, growth, pileBytes, seed, leaves), data);
-        return FormerLearners.superseded("a forest", model, () -> FormerLearners.fit(this, data));
+        return Task.combine(Forest::model, Task.literal(data), shards, plan.tasks(data, shards));
     }
 
     /** Builds the model from the completed trees. */

@@ -1,6 +1,5 @@
 package io.akkord.learn.tree;
 
-import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
@@ -40,12 +39,8 @@ import java.util.Optional;
  *     proportions
  * @param details the objective, shard count and learning curve, or empty for the defaults
  */
-public record TreeModel(
-        Layout layout,
-        Target target,
-        boolean isForest,
-        List<Tree> trees,
-        @Added Optional<TreeDetails> details) implements Model, Exportable {
+public record TreeModel(Layout layout, Target target, boolean isForest, List<Tree> trees, Optional<TreeDetails> details)
+        implements Model, Exportable {
 
     private static final String FILE = "lightgbm.txt";
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.akkord.api.Session;
-import io.akkord.api.Task;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.learn.Models;
 import io.akkord.learn.Python;
@@ -96,20 +95,6 @@ class LinearTest {
                             .coefficients())
                     .containsExactly(inOneTask, within(1e-5));
         }
-    }
-
-    @Test
-    void logisticRegressionReachesTheOptimumOfTheFormerSolverWithAnyUnitsAndOffsets() {
-        Rows rows = columns(x -> new double[] {1.7e12 + 1e4 * x[0], 1e9 * x[1], 1e-9 * x[2], 7});
-        Dataset data = Made.classes(
-                session, rows, 3, x -> Trials.thirds(new double[] {(x[0] - 1.7e12) / 1e4, x[1] / 1e9 + 1e9 * x[2]}));
-        Task<Model> training = LogisticRegression.ofCost(1).withShardBytes(1024).fit(data);
-
-        Model former = (Model)
-                session.compute(training.former().orElseThrow().builder().get());
-
-        assertThat(session.compute(training).predict(rows).probabilities())
-                .containsExactly(former.predict(rows).probabilities(), within(1e-5));
     }
 
     @Test

@@ -15,7 +15,6 @@ import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.internal.DataAccess;
-import io.akkord.learn.internal.compat.Planes;
 import io.akkord.learn.internal.fitting.Trials;
 import io.akkord.learn.linear.LinearModel;
 import io.akkord.learn.linear.LogisticRegression;
@@ -149,14 +148,13 @@ class SvmTest {
     }
 
     @Test
-    void aLinearMachineHasTheSameOptimumInOneTaskInManyAndByTheFormerSolver() {
+    void aLinearMachineHasTheSameOptimumInOneTaskAndInMany() {
         Dataset data = Made.classes(session, ROWS, 2, Trials::thirds);
         LinearSvm learner = LinearSvm.ofCost(1);
         double[] inOneTask = ((LinearModel) fit(learner, data)).coefficients();
 
         assertThat(((LinearModel) fit(learner.withShardBytes(1024), data)).coefficients())
                 .containsExactly(inOneTask, within(1e-4));
-        assertThat(((LinearModel) formerFit(learner, data)).coefficients()).containsExactly(inOneTask, within(1e-3));
     }
 
     @Test
@@ -171,20 +169,6 @@ class SvmTest {
 
         assertThat(model.coefficients()).containsExactly(new double[] {1, 0}, within(1e-3));
         assertThat(model.predict(rows).hasProbabilities()).isFalse();
-    }
-
-    private Model formerFit(Learner learner, Dataset data) {
-        return (Model) session.compute(
-                learner.fit(data).former().orElseThrow().builder().get());
-    }
-
-    @Test
-    void formerTrainingsGiveTheModelOfLibsvm() {
-        Dataset data = Made.classes(session, ROWS, 2, Trials::thirds);
-        Svm learner = Svm.rbf().withGamma(1);
-
-        assertThat(((SvmModel) formerFit(learner, data)).text())
-                .isEqualTo(learner.solver().machine(List.of(session.compute(data.whole()))));
     }
 
     @Test
@@ -253,7 +237,7 @@ class SvmTest {
                     .isInstanceOf(CancellationException.class);
             assertThatThrownBy(() -> SmoTraining.machine(Svm.rbf().withGamma(1).solver(), List.of(pile)))
                     .isInstanceOf(CancellationException.class);
-            assertThatThrownBy(() -> new Planes(1, 0).fit(pile)).isInstanceOf(CancellationException.class);
+
         } finally {
             Thread.interrupted();
         }

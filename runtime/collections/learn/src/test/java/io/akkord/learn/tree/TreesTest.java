@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.akkord.api.Session;
-import io.akkord.api.Task;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.learn.Models;
 import io.akkord.learn.Python;
@@ -139,15 +138,6 @@ class TreesTest {
             assertThat(helped.text()).isEqualTo(alone.text());
             assertThat(helped.learningCurve()).isEqualTo(alone.learningCurve());
         }
-    }
-
-    @ParameterizedTest
-    @MethodSource("learners")
-    void theFormerLearnersStillFitAModel(Learner learner) {
-        Task<Model> present = learner.fit(Made.classes(session, ROWS, 2, Trials::thirds));
-        Model former = (Model) session.compute(present.former().orElseThrow().inPlaceOf(present));
-
-        assertThat(Trials.accuracy(former, OTHERS, Trials::thirds)).isGreaterThan(0.92);
     }
 
     @ParameterizedTest

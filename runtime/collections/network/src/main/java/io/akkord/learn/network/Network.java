@@ -1,7 +1,6 @@
 package io.akkord.learn.network;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.internal.fitting.Require;
 import io.akkord.learn.model.Learner;
@@ -45,7 +44,7 @@ public record Network(
         Optional<Augmentation> augmentation,
         Device device,
         long seed,
-        @Added Optional<Validation> validation)
+        Optional<Validation> validation)
         implements Learner {
 
     private static final int MOST_SHARDS = 256;

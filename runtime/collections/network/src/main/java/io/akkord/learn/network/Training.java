@@ -2,7 +2,6 @@ package io.akkord.learn.network;
 
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
@@ -23,12 +22,7 @@ final class Training {
     private Training() {}
 
     static Task<Model> of(Network network, Dataset data) {
-        return data.isSparse()
-                ? graph(network, data, true).before(GraphFeature.SPARSE_DATASETS, () -> graph(network, data, false))
-                : graph(network, data, false);
-    }
-
-    private static Task<Model> graph(Network network, Dataset data, boolean sparse) {
+        boolean sparse = data.isSparse();
         Task<Dataset> given = Task.literal(data);
         Task<Totals> totals = Totals.task(sparse ? RowGroups.untransformed(data) : data);
         Task<TrainingState> start = Task.combine(TrainingState::start, Task.literal(network), given, totals);

@@ -1,6 +1,5 @@
 package io.akkord.learn.network;
 
-import io.akkord.api.internal.Added;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
@@ -15,8 +14,7 @@ import java.util.stream.IntStream;
  * @param lossSum of the rows of this epoch so far, if the training records it
  */
 @WorkerCallable
-record TrainingState(
-        Weights weights, Moments moments, long rows, @Added Optional<Double> lossSum) {
+record TrainingState(Weights weights, Moments moments, long rows, Optional<Double> lossSum) {
 
     public TrainingState(Weights weights, Moments moments, long rows) {
         this(weights, moments, rows, Optional.empty());

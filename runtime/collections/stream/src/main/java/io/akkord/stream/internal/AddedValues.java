@@ -1,6 +1,5 @@
 package io.akkord.stream.internal;
 
-import io.akkord.api.internal.Added;
 import java.util.Optional;
 
 /** Makes the values of {@link Added} components. A default is empty, so that the record keeps the bytes of release 0.3. */

@@ -1,6 +1,5 @@
 package io.akkord.stream.value;
 
-import io.akkord.api.internal.Added;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,9 +24,9 @@ public record SetAside(
         long offset,
         String text,
         String reason,
-        @Added Optional<byte[]> originalKey,
-        @Added Optional<byte[]> originalValue,
-        @Added Optional<List<Header>> originalHeaders) {
+        Optional<byte[]> originalKey,
+        Optional<byte[]> originalValue,
+        Optional<List<Header>> originalHeaders) {
 
     /** Creates a dead letter without the original record. */
     public SetAside(Kind kind, String split, long offset, String text, String reason) {

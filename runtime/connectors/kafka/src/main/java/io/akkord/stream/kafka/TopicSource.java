@@ -1,6 +1,5 @@
 package io.akkord.stream.kafka;
 
-import io.akkord.api.internal.Added;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.internal.source.UntimedSurvey;
@@ -24,11 +23,7 @@ import java.util.Optional;
  * @param consumerGroup the consumer group to which the stream reports its offsets, if any
  */
 public record TopicSource(
-        Topic topic,
-        long batchBytes,
-        Instant start,
-        @Added Optional<String> startGroup,
-        @Added Optional<String> consumerGroup)
+        Topic topic, long batchBytes, Instant start, Optional<String> startGroup, Optional<String> consumerGroup)
         implements Source {
 
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);

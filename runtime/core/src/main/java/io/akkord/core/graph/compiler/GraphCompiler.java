@@ -33,12 +33,12 @@ public final class GraphCompiler {
     private final TaskRegistry registry = new TaskRegistry();
     private final OperationTable operations;
     private final OptionsTable taskOptions;
-    private final Supersessions supersessions;
+
     private int firstOperation;
     private int firstOptions;
 
     public GraphCompiler(ValueEncoder encoder, GraphOptions options) {
-        this.supersessions = new Supersessions(encoder);
+
         this.encoder = encoder;
         this.options = options;
         this.operations = new OperationTable(encoder);
@@ -111,7 +111,7 @@ public final class GraphCompiler {
         Drafts drafts = new Drafts(registry.beginCompilation());
         operations.beginCompilation();
         DraftInterner interner = new DraftInterner(registry, operations, taskOptions, drafts);
-        TaskDrafter drafter = new TaskDrafter(registry, operations, encoder, interner, supersessions);
+        TaskDrafter drafter = new TaskDrafter(registry, operations, encoder, interner);
         TaskWalk walk = new TaskWalk(drafter);
         outputs.forEach((name, output) -> {
             DraftInterner.requireUnicode("the output name", name);

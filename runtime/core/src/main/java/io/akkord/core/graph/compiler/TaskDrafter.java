@@ -5,6 +5,7 @@ import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.Choice;
+import io.akkord.api.internal.ExchangeInputs;
 import io.akkord.api.internal.ExchangeProducers;
 import io.akkord.core.graph.AwaitedCodec;
 import io.akkord.core.graph.OperationSpec;
@@ -35,15 +36,8 @@ final class TaskDrafter implements TaskWalk.Visitor {
 
     private final DraftArguments arguments = new DraftArguments();
 
-    private final Supersessions supersessions;
+    TaskDrafter(TaskRegistry registry, OperationTable operations, ValueEncoder encoder, DraftInterner interner) {
 
-    TaskDrafter(
-            TaskRegistry registry,
-            OperationTable operations,
-            ValueEncoder encoder,
-            DraftInterner interner,
-            Supersessions supersessions) {
-        this.supersessions = supersessions;
         this.registry = registry;
         this.operations = operations;
         this.encoder = encoder;
@@ -57,17 +51,12 @@ final class TaskDrafter implements TaskWalk.Visitor {
 
     @Override
     public List<Task<?>> inputsOf(Task<?> task) {
-        Task<?> chosen = supersessions.choose(task);
-        return chosen == task ? supersessions.inputsOf(task) : List.of(chosen);
+        return task.inputs() instanceof ExchangeInputs exchange ? exchange.compact() : task.inputs();
     }
 
     @Override
     public void finish(Task<?> task) {
-        Task<?> chosen = supersessions.choose(task);
-        if (chosen != task) {
-            registry.remember(task, asTask(chosen));
-            return;
-        }
+
         if (task.kind() == Task.Kind.LITERAL) {
             draftGiven(task, encode(task, () -> "literal \"" + task.key().orElse("") + "\""));
             return;
@@ -79,9 +68,9 @@ final class TaskDrafter implements TaskWalk.Visitor {
             return;
         }
         int operation = operations.rowOf(task);
-        List<Task<?>> inputs = supersessions.inputsOf(task);
+        List<Task<?>> inputs = inputsOf(task);
         boolean isExchange = inputs instanceof ExchangeProducers;
-        boolean readsExchange = supersessions.readsExchange(task);
+        boolean readsExchange = task.inputs() instanceof ExchangeInputs;
         arguments.clear();
         if (isExchange || readsExchange) {
             arguments.markAsOfExchange();

@@ -2,7 +2,6 @@ package io.akkord.core.graph.compiler;
 
 import io.akkord.api.Operation;
 import io.akkord.api.Task;
-import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import java.util.function.Supplier;
@@ -37,11 +36,6 @@ public interface ValueEncoder {
     /** Whether the graph is to mark a task of this operation if equal ones were merged into it, as it may produce effects. */
     default boolean marksMerged(OperationSpec operation) {
         return false;
-    }
-
-    /** Returns the version in which the graph was submitted. It selects the variants of tasks. */
-    default int graphVersion() {
-        return FormatVersion.CURRENT;
     }
 
     /** The code that goes with what was encoded so far; asked for the first segment of a graph. */

@@ -3,6 +3,7 @@ package io.akkord.core.graph.growth;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -27,7 +28,7 @@ public final class Growth {
     /** How {@code ValueCodec} marks an array of bytes; its length follows. */
     private static final int BYTES = 0x10;
 
-    /** The first byte of a zlib stream. No version of {@link SegmentCodec} has this number. */
+    /** The first byte of a zlib stream. No format of {@link SegmentCodec} has this number. */
     private static final int ZLIB = 0x78;
 
     private static final int MOST_INFLATED_BYTES = 64 << 20;
@@ -91,6 +92,7 @@ public final class Growth {
         return standingAlone(CallHeader.tasksOf(call), 0);
     }
 
+    /** The tasks join a graph, whose program they share. */
     private static GraphSegment standingAlone(byte[] encoded, int inputs) {
         GraphSegment segment = SegmentCodec.decode(encoded);
         if (segment.firstTask() != inputs
@@ -98,6 +100,6 @@ public final class Growth {
                 || segment.outputs().length != 1) {
             throw new IllegalArgumentException("the tasks are not self-contained");
         }
-        return segment;
+        return segment.program().equals(ProgramCode.NONE) ? segment : segment.withProgram(ProgramCode.NONE);
     }
 }

@@ -44,7 +44,7 @@ final class CompactionReplay {
         if (truth.historyStart.isGathering()) {
             truth.historyStart.add(event.state());
             if (event.last()) {
-                SnapshotCodec.decode(truth.historyStart.whole(), truth, segments);
+                SnapshotReader.decode(truth.historyStart.whole(), truth, segments);
             }
         }
         truth.eventNumber = event.number();

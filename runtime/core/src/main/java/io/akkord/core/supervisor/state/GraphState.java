@@ -111,7 +111,7 @@ public final class GraphState {
     /** The state that {@link #toSnapshot()} wrote. */
     public static GraphState fromSnapshot(byte[] bytes) {
         GraphState state = new GraphState();
-        SnapshotCodec.decode(bytes, state.truth, state.appliers.segments());
+        SnapshotReader.decode(bytes, state.truth, state.appliers.segments());
         return state;
     }
 

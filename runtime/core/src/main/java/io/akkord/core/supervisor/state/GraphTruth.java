@@ -294,7 +294,7 @@ final class GraphTruth implements GraphView {
 
     @Override
     public byte[] toSnapshot() {
-        return SnapshotCodec.encode(this);
+        return SnapshotWriter.encode(this);
     }
 
     @Override

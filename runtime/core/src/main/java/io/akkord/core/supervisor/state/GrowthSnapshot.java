@@ -32,7 +32,7 @@ final class GrowthSnapshot {
         }
         out.unsigned(truth.failures.ofCalls.size());
         truth.failures.ofCalls.forEach(
-                (call, failed) -> SnapshotTail.write(out.unsigned(call).unsigned(failed.task()), failed.entry()));
+                (call, failed) -> SnapshotWriter.write(out.unsigned(call).unsigned(failed.task()), failed.entry()));
     }
 
     /** Appends what was sent and what has grown, in the order in which it came. */
@@ -56,7 +56,7 @@ final class GrowthSnapshot {
         sent.subList(next, sent.size()).forEach(segments::append);
         for (int n = in.unsignedInt(); n > 0; n--) {
             truth.failures.ofCalls.put(
-                    in.unsignedInt(), new TaskFailures.OfCall(in.unsignedInt(), SnapshotTail.failure(in)));
+                    in.unsignedInt(), new TaskFailures.OfCall(in.unsignedInt(), SnapshotReader.failure(in)));
         }
     }
 }

@@ -2,7 +2,6 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.core.await.Inheritance;
-import io.akkord.core.await.WaitTable;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Optional;
 
@@ -95,7 +94,7 @@ final class LifecycleApplier {
         if (inherited.last()) {
             PackedReader in = new PackedReader(truth.historyStart.whole());
             truth.inherit(Inheritance.readFrom(in));
-            truth.waits.readFrom(in, WaitTable.Format.WITH_RUNS);
+            truth.waits.readFrom(in);
             truth.exposed.readFrom(in);
         }
     }

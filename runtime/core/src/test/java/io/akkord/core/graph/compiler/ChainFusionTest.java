@@ -154,7 +154,7 @@ class ChainFusionTest {
         CompiledGraph graph =
                 compile(Task.call(SEVEN).map(NEXT).withKey("middle").map(TWICE).map(NEXT));
         assertThat(keys(graph)).containsExactly("middle", "Sums.twice..Sums.next#1");
-        assertThat(graph.keyInFailure(1)).as("in a graph of the oldest version").isEqualTo("fused#1");
+        assertThat(graph.keyInFailure(1)).isEqualTo(graph.key(1));
         assertThat(steps(graph, 0)).containsExactly("Sums.seven", "Sums.next");
     }
 

@@ -16,9 +16,9 @@ class SnapshotCodecTest {
     private static final int NO_OUTCOME = -1;
 
     /** A snapshot that has no parts, up to its options. */
-    private static PackedWriter head(int version) {
+    private static PackedWriter head() {
         return new PackedWriter()
-                .oneByte(version)
+                .oneByte(SnapshotWriter.FORMAT)
                 .unsigned(1)
                 .unsigned(1)
                 .unsigned(0)
@@ -28,10 +28,9 @@ class SnapshotCodecTest {
                 .unsigned(0);
     }
 
-    /** The same without options and tasks, up to its growth or its workers. */
-    private static PackedWriter empty(int version, int outcome) {
-        return head(version)
-                .oneByte(0)
+    /** The same without options and tasks, up to its growth. */
+    private static PackedWriter empty(int outcome) {
+        return head().oneByte(0)
                 .oneByte(0)
                 .oneByte(outcome)
                 .text("")
@@ -46,19 +45,23 @@ class SnapshotCodecTest {
                 .withMessageContaining(reason);
     }
 
+    private static PackedWriter withoutGrowth(int outcome) {
+        return empty(outcome).unsigned(0).unsigned(0);
+    }
+
     @Test
     void anUnknownConstantIsNamed() {
-        assertRefused(head(6).oneByte(1).oneByte(-6), "unknown sharding strategy -6");
-        assertRefused(head(6).oneByte(1).oneByte(0).oneByte(96), "unknown ordering 96");
-        assertRefused(head(6).oneByte(1).oneByte(0).oneByte(0).oneByte(-1), "unknown durability -1");
-        assertRefused(empty(6, 32), "unknown outcome 32");
+        assertRefused(head().oneByte(1).oneByte(-6), "unknown sharding strategy -6");
+        assertRefused(head().oneByte(1).oneByte(0).oneByte(96), "unknown ordering 96");
+        assertRefused(head().oneByte(1).oneByte(0).oneByte(0).oneByte(-1), "unknown durability -1");
+        assertRefused(withoutGrowth(32), "unknown outcome 32");
     }
 
     @Test
     void aWorkerWithoutAnIdOrWithAHugeNumberIsRefused() {
-        assertRefused(empty(6, NO_OUTCOME).unsigned(2).text("").unsigned(1).text(""), "worker \"\"");
+        assertRefused(withoutGrowth(NO_OUTCOME).unsigned(2).text("").unsigned(1).text(""), "worker \"\"");
         assertRefused(
-                empty(6, NO_OUTCOME)
+                withoutGrowth(NO_OUTCOME)
                         .unsigned(Integer.MAX_VALUE)
                         .text("")
                         .unsigned(1 << 30)
@@ -68,7 +71,7 @@ class SnapshotCodecTest {
 
     @Test
     void aColumnMustHaveOneEntryForEachTask() {
-        PackedWriter snapshot = empty(6, NO_OUTCOME).unsigned(0).bytes(new byte[1]);
+        PackedWriter snapshot = withoutGrowth(NO_OUTCOME).unsigned(0).bytes(new byte[1]);
         for (int column = 0; column < 8; column++) {
             snapshot.unsigned(0);
         }
@@ -78,7 +81,7 @@ class SnapshotCodecTest {
 
     @Test
     void aFailureOfANegativeAttemptIsRefused() {
-        PackedWriter snapshot = empty(3, NO_OUTCOME);
+        PackedWriter snapshot = withoutGrowth(NO_OUTCOME);
         // The workers, nine columns, the copies, three costs and seven counts are empty or zero.
         for (int field = 0; field < 21; field++) {
             snapshot.unsigned(0);
@@ -111,7 +114,7 @@ class SnapshotCodecTest {
     @Test
     void growthBehindASegmentThatIsMissingIsRefusedWithItsPosition() {
         assertRefused(
-                empty(7, NO_OUTCOME).unsigned(1).unsigned(0).bytes(new byte[0]).unsigned(3),
+                empty(NO_OUTCOME).unsigned(1).unsigned(0).bytes(new byte[0]).unsigned(3),
                 "does not exist, before byte");
     }
 

@@ -73,11 +73,6 @@ public final class Members {
         return shape;
     }
 
-    /** The shape that the class would have with only its first members. */
-    public int shapeOfFirst(int count) {
-        return shape(members.subList(0, count));
-    }
-
     public Layout layout() {
         return layout;
     }
@@ -136,5 +131,10 @@ public final class Members {
             fewer.remove(i);
             select(fewer, i, wanted, found);
         }
+    }
+
+    /** Whether a value is what a member has if it was not stored: null, zero, false or an empty optional. */
+    public static boolean isAbsent(@Nullable Object value) {
+        return Member.isAbsent(value);
     }
 }

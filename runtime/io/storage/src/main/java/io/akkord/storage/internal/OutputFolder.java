@@ -1,7 +1,6 @@
 package io.akkord.storage.internal;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -52,7 +51,7 @@ public record OutputFolder(String url, boolean overwrite, String id) {
      * @param attempt the ID that distinguishes this attempt from other attempts to write the file
      * @param size the number of bytes that were written, which the commit checks
      */
-    public record Part(String name, String attempt, @Added Optional<Long> size) {
+    public record Part(String name, String attempt, Optional<Long> size) {
 
         /** Identifies a part whose size is unknown. */
         public Part(String name, String attempt) {

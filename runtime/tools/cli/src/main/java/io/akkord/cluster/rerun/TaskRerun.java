@@ -3,6 +3,7 @@ package io.akkord.cluster.rerun;
 import io.akkord.api.GraphId;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.ExchangeIndex;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.CallTable;
@@ -49,11 +50,15 @@ public final class TaskRerun {
         this.run = run;
         this.graph = run.graph();
         this.checkpoints = checkpoints;
-        ValueCodec oldest = new ValueCodec(AllowList.everything(), classes);
-        this.codec = graph.operationCount() == 0
-                ? oldest
-                : oldest.forGraph(graph.operationAt(0).program().graphVersion());
-        this.bodies = new TaskBodies(new OperationResolver(AllowList.everything(), classes, oldest), codec);
+        ValueCodec plain = new ValueCodec(AllowList.everything(), classes);
+        Conventions conventions = graph.program().conventions();
+        this.codec = plain.forGraph(conventions);
+        this.bodies = new TaskBodies(
+                new OperationResolver(
+                        AllowList.everything(),
+                        classes,
+                        conventions.hasLenientValues() ? plain.lenient() : plain.forSharedValues()),
+                codec);
         List<OperationSpec> operations = new ArrayList<>();
         for (int row = 0; row < graph.operationCount(); row++) {
             operations.add(graph.operationAt(row));

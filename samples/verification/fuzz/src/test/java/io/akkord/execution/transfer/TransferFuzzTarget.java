@@ -108,8 +108,7 @@ public final class TransferFuzzTarget implements FuzzTarget {
         PartsRequest batch = new PartsRequest(
                 requests.get(0).graph(),
                 requests.stream().mapToInt(Wire.Request::task).toArray(),
-                requests.stream().map(Wire.Request::parts).toArray(int[][]::new),
-                true);
+                requests.stream().map(Wire.Request::parts).toArray(int[][]::new));
         return out -> PartsWire.writeBatch(out, batch, 0, requests.size());
     }
 

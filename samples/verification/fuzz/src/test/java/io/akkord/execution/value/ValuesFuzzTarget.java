@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.api.Blob;
 import io.akkord.api.Parts;
 import io.akkord.api.Schedule;
-import io.akkord.core.graph.FormatVersion;
+import io.akkord.core.graph.Conventions;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.value.rules.CaseInsensitiveMap;
@@ -30,7 +30,7 @@ public final class ValuesFuzzTarget implements FuzzTarget {
     private final ValueCodec oldest = new ValueCodec(
             AllowList.of(List.of(RandomValues.class.getName(), RandomObjects.class.getName())),
             ValuesFuzzTarget.class.getClassLoader());
-    private final ValueCodec codec = oldest.forGraph(FormatVersion.CURRENT);
+    private final ValueCodec codec = oldest.forGraph(Conventions.DEFAULT);
 
     @Override
     public List<byte[]> seeds() {

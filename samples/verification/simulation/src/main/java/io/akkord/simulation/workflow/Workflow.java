@@ -5,7 +5,6 @@ import io.akkord.api.WaitTimeoutException;
 import io.akkord.api.internal.Awaited;
 import io.akkord.core.graph.AwaitedCodec;
 import io.akkord.core.graph.CompiledGraph;
-import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
@@ -43,10 +42,7 @@ public final class Workflow implements Tasks {
         this.programs = new Programs(dice);
         this.runNanos = runNanos;
         this.submitted = Steps.compile(
-                programs.outputs(),
-                dice.chance(0.3)
-                        ? new ProgramCode("submitted", "", List.of()).reading(FormatVersion.CURRENT)
-                        : ProgramCode.NONE);
+                programs.outputs(), dice.chance(0.3) ? new ProgramCode("submitted", "", List.of()) : ProgramCode.NONE);
         growth.append(submitted);
     }
 

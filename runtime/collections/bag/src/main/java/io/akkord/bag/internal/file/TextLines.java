@@ -2,8 +2,6 @@ package io.akkord.bag.internal.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.bag.internal.flow.StageScope;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -17,9 +15,7 @@ import java.util.Optional;
  *
  * @param explicitUtf8 present if the user has asked for UTF-8, which otherwise stands for detection
  */
-public record TextLines(
-        String charset,
-        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Boolean> explicitUtf8) implements Format<String> {
+public record TextLines(String charset, Optional<Boolean> explicitUtf8) implements Format<String> {
     public static final TextLines DETECTED = new TextLines(UTF_8.name(), Optional.empty());
 
     public static TextLines in(Charset charset) {

@@ -1,7 +1,6 @@
 package io.akkord.learn.data.internal;
 
 import io.akkord.api.StableHash;
-import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Rows;
@@ -32,7 +31,7 @@ public record Census(
         boolean isWeighted,
         Optional<Finding> gap,
         Optional<Finding> flaw,
-        @Added Optional<Integer> ignored) {
+        Optional<Integer> ignored) {
 
     /**
      * Something in a row, counted from 0 in its partition.

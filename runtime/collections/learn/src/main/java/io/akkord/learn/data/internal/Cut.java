@@ -1,6 +1,5 @@
 package io.akkord.learn.data.internal;
 
-import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Examples;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,12 +14,7 @@ import java.util.stream.IntStream;
  * @param ranges if present, it keeps these rows instead: each pair is the first row of a range and the row after its last
  */
 public record Cut(
-        Ranks ranks,
-        long seed,
-        List<Long> from,
-        List<Long> to,
-        boolean inside,
-        @Added Optional<List<Integer>> ranges) {
+        Ranks ranks, long seed, List<Long> from, List<Long> to, boolean inside, Optional<List<Integer>> ranges) {
 
     public Cut {
         from = List.copyOf(from);

@@ -1,6 +1,5 @@
 package io.akkord.learn.data.internal;
 
-import io.akkord.api.internal.Added;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,9 +10,7 @@ import java.util.Optional;
  * @param mergedColumns the features in which different integers of the table have become the same double
  */
 public record DatasetTraits(
-        Optional<SplitKey> splitKey,
-        Optional<String> unlearnable,
-        @Added Optional<List<String>> mergedColumns) {
+        Optional<SplitKey> splitKey, Optional<String> unlearnable, Optional<List<String>> mergedColumns) {
 
     static Optional<DatasetTraits> of(
             Optional<SplitKey> splitKey, Optional<String> unlearnable, Optional<List<String>> mergedColumns) {

@@ -2,7 +2,6 @@ package io.akkord.learn.data.internal;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
@@ -27,8 +26,8 @@ public record Partition(
         long digest,
         List<Cut> cuts,
         List<Integer> rows,
-        @Added Optional<PackedSegments> segments,
-        @Added Optional<List<Double>> classWeights) {
+        Optional<PackedSegments> segments,
+        Optional<List<Double>> classWeights) {
 
     public Partition(String graph, String key, long digest, List<Cut> cuts, List<Integer> rows) {
         this(graph, key, digest, cuts, rows, Optional.empty(), Optional.empty());

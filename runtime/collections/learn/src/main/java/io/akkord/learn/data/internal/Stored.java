@@ -1,7 +1,6 @@
 package io.akkord.learn.data.internal;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Target;
@@ -19,8 +18,8 @@ public record Stored(
         String key,
         Census census,
         List<String> leftOut,
-        @Added Optional<List<Segment>> segments,
-        @Added Optional<List<String>> mergedColumns) {
+        Optional<List<Segment>> segments,
+        Optional<List<String>> mergedColumns) {
 
     public Stored {
         leftOut = List.copyOf(leftOut);

@@ -1,7 +1,6 @@
 package io.akkord.learn.internal.convert;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.array.Block;
 import io.akkord.array.DType;
 import io.akkord.learn.data.Rows;
@@ -44,8 +43,7 @@ public record LargeIntegers(Map<String, List<String>> values) {
         List<Task<LargeIntegers>> found = kept.stream()
                 .map(each -> Task.combine(LargeIntegers::read, columns, each))
                 .toList();
-        return Task.combine(LargeIntegers::mark, Task.reduce(found, 8, LargeIntegers::plus), stored)
-                .before(GraphFeature.REVISED_LEARNERS, () -> stored);
+        return Task.combine(LargeIntegers::mark, Task.reduce(found, 8, LargeIntegers::plus), stored);
     }
 
     private static List<Integer> candidates(FeatureColumns features) {

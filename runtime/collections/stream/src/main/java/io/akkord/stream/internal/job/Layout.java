@@ -1,7 +1,5 @@
 package io.akkord.stream.internal.job;
 
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.stream.internal.FileSink;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.operator.KeyedOperator;
@@ -43,9 +41,9 @@ public record Layout(List<Node> nodes, int nextId, boolean shares) {
             DeclaredTypes declared,
             int detail,
             int settings,
-            @Added Optional<Long> lateness,
-            @Added Optional<Long> horizon,
-            @Added(requires = GraphFeature.STREAM_OUTBOX) Optional<Long> functions) {
+            Optional<Long> lateness,
+            Optional<Long> horizon,
+            Optional<Long> functions) {
 
         long latenessMillis() {
             return lateness.orElse(0L);

@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.job;
 
-import io.akkord.api.internal.Added;
 import io.akkord.stream.internal.plan.Rules;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +18,8 @@ public record Settings(
         long maxLagMillis,
         Losses losses,
         boolean dropsUnusedState,
-        @Added Optional<OutboxLimit> outboxLimit,
-        @Added Optional<List<String>> skipped) {
+        Optional<OutboxLimit> outboxLimit,
+        Optional<List<String>> skipped) {
 
     /** How much may wait for one sink before the stream stops reading. */
     public record OutboxLimit(int batches, long bytes) {

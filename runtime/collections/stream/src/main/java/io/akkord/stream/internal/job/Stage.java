@@ -1,7 +1,5 @@
 package io.akkord.stream.internal.job;
 
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.stream.internal.operator.KeyedOperator;
 import io.akkord.stream.internal.plan.Head;
 import io.akkord.stream.internal.state.DeclaredTypes;
@@ -24,10 +22,6 @@ public sealed interface Stage {
      * @param functions the {@link FunctionHash} of the operator and of all between it and its sources
      */
     record Keyed(
-            KeyedOperator operator,
-            String name,
-            DeclaredTypes declared,
-            List<Edge> edges,
-            @Added(requires = GraphFeature.STREAM_OUTBOX) Optional<Long> functions)
+            KeyedOperator operator, String name, DeclaredTypes declared, List<Edge> edges, Optional<Long> functions)
             implements Stage {}
 }

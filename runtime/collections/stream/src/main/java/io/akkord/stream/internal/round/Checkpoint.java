@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.round;
 
-import io.akkord.api.internal.Added;
 import io.akkord.stream.internal.IncarnationIds;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.job.Layout;
@@ -37,7 +36,7 @@ public record Checkpoint(
         Map<Integer, List<Partition>> state,
         Map<Integer, StateSchema> schemas,
         Receipt receipt,
-        @Added Optional<Outbox> stored) {
+        Optional<Outbox> stored) {
 
     /**
      * A stream from its first start or a rewind until the next rewind.

@@ -3,7 +3,6 @@ package io.akkord.stream.internal.round;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Operation1;
-import io.akkord.api.internal.Added;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.job.Settings;
 import io.akkord.stream.value.StreamException;
@@ -12,11 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Takes a stream over with its stored job. It runs on a worker, so the caller needs none of the program's classes. */
-public record Resume(
-        String stream,
-        boolean acceptsLosses,
-        Optional<Instant> rewindTo,
-        @Added Optional<String> skip) implements Operation1<Job, Optional<String>> {
+public record Resume(String stream, boolean acceptsLosses, Optional<Instant> rewindTo, Optional<String> skip)
+        implements Operation1<Job, Optional<String>> {
 
     /** Returns the id of the round that records a rewind. */
     @Override

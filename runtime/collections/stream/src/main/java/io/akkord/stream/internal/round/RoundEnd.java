@@ -3,7 +3,6 @@ package io.akkord.stream.internal.round;
 import io.akkord.api.Graph;
 import io.akkord.api.Operation4;
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.client.Clients;
 import io.akkord.stream.internal.job.Job;
@@ -25,12 +24,8 @@ import java.util.Optional;
  * @param takeover see {@link RoundGraph#takeover}; it is empty in a round of release 0.3
  */
 public record RoundEnd(
-        String stream,
-        long number,
-        Cadence cadence,
-        RoundStart start,
-        int cleaned,
-        @Added Optional<Long> takeover) implements Operation4<Job, Checkpoint, Offsets, Instant, Boolean> {
+        String stream, long number, Cadence cadence, RoundStart start, int cleaned, Optional<Long> takeover)
+        implements Operation4<Job, Checkpoint, Offsets, Instant, Boolean> {
 
     /** Returns whether another round follows. If its name is taken, a program has taken the stream over. */
     @Override

@@ -3,7 +3,6 @@ package io.akkord.stream.internal.round;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
 import io.akkord.api.Session;
-import io.akkord.api.internal.Added;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.api.internal.StreamFigures;
 import io.akkord.api.internal.stream.StreamDetails;
@@ -84,10 +83,8 @@ public record RoundFigures(long read, long millis) implements Operation2<Checkpo
      * @param tables the names of the stream's lookup tables
      * @param job is empty in a round of release 0.3, as is the number of the {@linkplain RoundGraph#takeover takeover}
      */
-    public record Details(
-            List<String> tables,
-            @Added Optional<Job> job,
-            @Added Optional<Long> takeover) implements Operation2<Checkpoint, Offsets, Map<String, Object>> {
+    public record Details(List<String> tables, Optional<Job> job, Optional<Long> takeover)
+            implements Operation2<Checkpoint, Offsets, Map<String, Object>> {
         @Override
         public Map<String, Object> apply(Checkpoint checkpoint, Offsets offsets) {
             List<String> waits = new ArrayList<>();

@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.round;
 
-import io.akkord.api.internal.Added;
 import io.akkord.stream.internal.source.Offsets;
 import io.akkord.stream.internal.store.StateVersion;
 import io.akkord.stream.internal.task.Receipt;
@@ -15,7 +14,7 @@ public record RoundStart(
         long late,
         long poison,
         List<StateVersion> versions,
-        @Added Optional<Long> firstOutput) {
+        Optional<Long> firstOutput) {
 
     static RoundStart of(Checkpoint checkpoint, Offsets offsets) {
         Receipt.Counts counts = checkpoint.receipt().counts();

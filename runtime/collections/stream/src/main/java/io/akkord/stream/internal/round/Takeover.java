@@ -4,9 +4,8 @@ import io.akkord.api.AkkordException;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.internal.OldData;
 import io.akkord.stream.internal.StreamLog;
-import io.akkord.stream.internal.compat.LegacyStream;
-import io.akkord.stream.internal.compat.Progress;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.job.Layout;
 import io.akkord.stream.internal.job.Pipeline;
@@ -89,12 +88,11 @@ public final class Takeover {
 
     private boolean tryStart(List<GraphStatus> rounds) {
         Optional<Recovery> stored = Recovery.of(series.recent(rounds));
-        if (stored.isEmpty()) {
-            LegacyStream legacy = new LegacyStream(series, rounds);
-            Optional<Progress> progress = legacy.progress();
-            if (progress.isPresent()) {
-                return legacy.tryStart(pipeline.orElseThrow(Resume::needsProgram), progress.get());
-            }
+        Optional<Boolean> converted = stored.isPresent()
+                ? Optional.empty()
+                : old(rounds).flatMap(old -> old.tryStart(series, rounds, this::program));
+        if (converted.isPresent()) {
+            return converted.get();
         }
         Recovery from = stored.orElseGet(() -> new Recovery(
                 Checkpoint.empty(
@@ -123,6 +121,17 @@ public final class Takeover {
             from.checkpoint().layout().warnOfMatchesByOrder(series.stream(), job);
         }
         return hasIt;
+    }
+
+    /** Rounds that have completed without a checkpoint are of an earlier release, and must not be taken for a new stream. */
+    private Optional<OldStreams> old(List<GraphStatus> rounds) {
+        return series.lastCompleted(rounds) > 0
+                ? Optional.of(OldData.require(OldStreams.class, "the stream " + series.stream()))
+                : OldData.find(OldStreams.class);
+    }
+
+    private Pipeline program() {
+        return pipeline.orElseThrow(Resume::needsProgram);
     }
 
     private Recovery adapt(Recovery from, Job job) {
@@ -195,8 +204,7 @@ public final class Takeover {
 
     private Graph rewound(Instant time, long number) {
         Recovery now = series.look(rounds -> Recovery.of(series.recent(rounds))
-                        .or(() -> new LegacyStream(series, rounds)
-                                .withoutState(pipeline.orElseThrow(Resume::needsProgram))))
+                        .or(() -> old(rounds).flatMap(old -> old.withoutState(series, rounds, this::program))))
                 .orElseThrow(
                         () -> new StreamException("it has nothing to rewind, as no round has completed; delete it"));
         Checkpoint last = now.checkpoint();

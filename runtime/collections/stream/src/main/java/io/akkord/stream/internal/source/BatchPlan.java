@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.source;
 
-import io.akkord.api.internal.Added;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,7 +18,7 @@ public record BatchPlan(
         Ending ending,
         long outOfOrderMillis,
         Map<Integer, SourcePlan> sources,
-        @Added Optional<Long> firstUnwritten) {
+        Optional<Long> firstUnwritten) {
 
     public BatchPlan(
             long number,

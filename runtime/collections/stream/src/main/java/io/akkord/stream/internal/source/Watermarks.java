@@ -1,7 +1,6 @@
 package io.akkord.stream.internal.source;
 
 import io.akkord.api.Operation3;
-import io.akkord.api.internal.Added;
 import io.akkord.stream.internal.AddedValues;
 import io.akkord.stream.internal.time.Position;
 import io.akkord.stream.internal.time.Watermark;
@@ -27,7 +26,7 @@ public record Watermarks(
         List<Integer> byClock,
         long idleMillis,
         long maxLagMillis,
-        @Added Optional<Boolean> reportsSilence)
+        Optional<Boolean> reportsSilence)
         implements Operation3<Offsets, BatchPlan, List<Intake>, Intake> {
 
     @Override

@@ -1,7 +1,5 @@
 package io.akkord.stream.internal.state;
 
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.stream.internal.AddedValues;
 import io.akkord.stream.internal.store.StateVersion;
 import io.akkord.stream.internal.time.Watermark;
@@ -19,8 +17,8 @@ public record Partition(
         StateVersion version,
         long firstTimer,
         long firstBuffered,
-        @Added(requires = GraphFeature.STREAM_OUTBOX) Optional<Long> buffered,
-        @Added Optional<Long> firstClockTimer) {
+        Optional<Long> buffered,
+        Optional<Long> firstClockTimer) {
 
     public static final Partition EMPTY =
             new Partition(StateVersion.EMPTY, Watermark.END, Watermark.END, 0, Optional.empty());

@@ -1,7 +1,5 @@
 package io.akkord.stream.internal.state;
 
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.api.internal.StateCodec;
 import io.akkord.stream.value.StreamException;
 import java.lang.reflect.Field;
@@ -32,7 +30,7 @@ public record StateSchema(
         Map<String, Integer> classes,
         Map<String, Integer> keyRecords,
         List<byte[]> sample,
-        @Added(requires = GraphFeature.STREAM_OUTBOX) Optional<List<String>> keyParts) {
+        Optional<List<String>> keyParts) {
 
     public static final StateSchema EMPTY = new StateSchema(Map.of(), Map.of(), List.of(), Optional.empty());
 

@@ -1,7 +1,6 @@
 package io.akkord.stream.internal.task;
 
 import io.akkord.api.Operation2;
-import io.akkord.api.internal.Added;
 import io.akkord.stream.internal.AddedValues;
 import io.akkord.stream.internal.time.Event;
 import java.util.Comparator;
@@ -17,8 +16,7 @@ import java.util.stream.Stream;
 public record Delivery(List<List<Object>> records, Dropped dropped) {
 
     /** What the tasks of one stage send along an edge to a sink. */
-    public record Feed(
-            int output, boolean isFromSource, @Added Optional<Boolean> arrivalOrder) {
+    public record Feed(int output, boolean isFromSource, Optional<Boolean> arrivalOrder) {
         public Feed(int output, boolean isFromSource, boolean isInArrivalOrder) {
             this(output, isFromSource, AddedValues.unlessFalse(isInArrivalOrder));
         }

@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.task;
 
-import io.akkord.api.internal.Added;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.StatefulSink;
 import io.akkord.stream.internal.AddedValues;
@@ -69,8 +68,7 @@ public record Receipt(
     public record SinkState(String name, BatchId next, StatefulSink.State state) {}
 
     /** There is work when the watermarks of all these sources have passed the time, or when the clock has reached it. */
-    public record Alarm(
-            List<Integer> sources, long time, @Added Optional<Boolean> byClock) {
+    public record Alarm(List<Integer> sources, long time, Optional<Boolean> byClock) {
         public Alarm(List<Integer> sources, long time, boolean isByClock) {
             this(sources, time, AddedValues.unlessFalse(isByClock));
         }

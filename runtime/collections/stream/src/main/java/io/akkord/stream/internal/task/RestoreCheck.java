@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.task;
 
-import io.akkord.api.internal.Added;
 import io.akkord.api.internal.JournalPositions;
 import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.stream.internal.Outages;
@@ -24,10 +23,7 @@ import java.util.Optional;
  *     the check, so a sink that is away need not be waited for
  */
 public record RestoreCheck(
-        String series,
-        List<Job.Output> outputs,
-        boolean acceptsDuplicates,
-        @Added Optional<Integer> outboxSinks) {
+        String series, List<Job.Output> outputs, boolean acceptsDuplicates, Optional<Integer> outboxSinks) {
 
     /** Batches are further apart than this, so numbers that are taken from the clock exceed all earlier ones. */
     private static final int MILLIS_PER_NUMBER = 10;

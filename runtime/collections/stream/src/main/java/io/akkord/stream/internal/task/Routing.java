@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.task;
 
-import io.akkord.api.internal.Added;
 import io.akkord.stream.internal.job.Edge;
 import io.akkord.stream.internal.source.Intake;
 import java.util.List;
@@ -21,8 +20,8 @@ public record Routing(
         boolean skipsPoison,
         boolean keepsDropped,
         long since,
-        @Added Optional<Boolean> outbox,
-        @Added Optional<List<String>> skipped) {
+        Optional<Boolean> outbox,
+        Optional<List<String>> skipped) {
 
     boolean hasOutbox() {
         return outbox.isPresent();

@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.time;
 
-import io.akkord.api.internal.Added;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -11,12 +10,7 @@ import java.util.Optional;
  * @param latest the highest event time that has been read
  * @param silence is present if it is idle because all splits have timed out, and not because the stream stops
  */
-public record Watermark(
-        long time,
-        int rank,
-        boolean isIdle,
-        long latest,
-        @Added Optional<Boolean> silence) {
+public record Watermark(long time, int rank, boolean isIdle, long latest, Optional<Boolean> silence) {
 
     /** Stands for a time that is not known yet. Durations can be subtracted from it without an overflow. */
     public static final long NO_TIME = Long.MIN_VALUE / 2;

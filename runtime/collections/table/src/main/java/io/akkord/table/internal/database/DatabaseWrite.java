@@ -1,7 +1,6 @@
 package io.akkord.table.internal.database;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.database.Connections.Use;
 import io.akkord.table.internal.write.WriteOptions.Mode;
@@ -23,8 +22,8 @@ public record DatabaseWrite(
         String id,
         boolean existed,
         long version,
-        @Added Optional<String> workingSchema,
-        @Added Optional<Boolean> temporary) {
+        Optional<String> workingSchema,
+        Optional<Boolean> temporary) {
 
     /** Returns the impure task that begins a write. Its result must be recorded before anything is staged. */
     public static Task<DatabaseWrite> beginning(TargetTable destination) {

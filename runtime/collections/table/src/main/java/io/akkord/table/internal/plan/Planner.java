@@ -1,7 +1,6 @@
 package io.akkord.table.internal.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.akkord.api.internal.Added;
 import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.engine.DeepStack;
@@ -53,10 +52,7 @@ public final class Planner {
      *
      * @param adaptation empty if the plan is final
      */
-    public record Answer(
-            Plan plan,
-            List<TableSource.Listing> listings,
-            @Added Optional<Adaptation> adaptation) {
+    public record Answer(Plan plan, List<TableSource.Listing> listings, Optional<Adaptation> adaptation) {
         public Answer(Plan plan, List<TableSource.Listing> listings) {
             this(plan, listings, Optional.empty());
         }

@@ -1,7 +1,6 @@
 package io.akkord.table.internal.query;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.plan.Definition;
 import io.akkord.table.internal.plan.Planner;
@@ -52,11 +51,10 @@ final class Definitions {
                 .map(source -> source.list(partitionBytes))
                 .toList();
         Task<Planner.Request> request = Task.literal(request(partitionBytes));
-        Task<Planner.Answer> once = Task.combine(Planner::plan, request, Task.gather(listings));
+
         return adapts
                 ? Task.combine(Planner::planAdaptively, request, Task.gather(listings))
-                        .before(GraphFeature.ADAPTIVE_QUERIES, () -> once)
-                : once;
+                : Task.combine(Planner::plan, request, Task.gather(listings));
     }
 
     List<TableSource> scanned() {

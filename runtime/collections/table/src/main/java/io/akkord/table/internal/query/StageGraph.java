@@ -2,7 +2,6 @@ package io.akkord.table.internal.query;
 
 import io.akkord.api.Parts;
 import io.akkord.api.Task;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.engine.DatabaseFile;
 import io.akkord.table.internal.engine.Partition;
@@ -55,19 +54,10 @@ final class StageGraph {
     }
 
     private <R> List<Task<R>> tasks(Stage stage, Sink<R> sink) {
-        Sink<R> lossless = Lossless.sinkFor(stage, sink);
-        IntFunction<Task<R>> newest = calls(stage, lossless);
-        return settled(
-                stage,
-                lossless instanceof Lossless
-                        ? task -> newest.apply(task)
-                                .before(
-                                        GraphFeature.TABLE_SHUFFLE,
-                                        () -> calls(stage, sink).apply(task))
-                        : newest);
+        return settled(stage, calls(stage, Lossless.sinkFor(stage, sink)));
     }
 
-    /** How the tasks of a stage store their rows for later stages, in the newest format. */
+    /** How the tasks of a stage store their rows for later stages. */
     static Sink<?> sinkOf(Stage stage) {
         if (stage.buckets() == 0) {
             return new Rows.Keep();
@@ -79,13 +69,11 @@ final class StageGraph {
     }
 
     private List<Task<Parts<Partition>>> writers(Stage stage) {
-        IntFunction<Task<Parts<Partition>>> asFiles = calls(stage, new Buckets(stage.buckets()));
+
         if (stage.buckets() <= MOST_BUCKETS_AS_FILES || DatabaseFile.isNeededFor(stage.columns())) {
             return tasks(stage, new Buckets(stage.buckets()));
         }
-        IntFunction<Task<Parts<Partition>>> scattered = calls(stage, new Scatter(stage.buckets()));
-        return settled(
-                stage, task -> scattered.apply(task).before(GraphFeature.TABLE_SHUFFLE, () -> asFiles.apply(task)));
+        return settled(stage, calls(stage, new Scatter(stage.buckets())));
     }
 
     private <R> IntFunction<Task<R>> calls(Stage stage, Sink<R> sink) {

@@ -1,6 +1,5 @@
 package io.akkord.table.internal.stage;
 
-import io.akkord.api.internal.Added;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.engine.Workspace;
 import io.akkord.table.internal.scan.Selection;
@@ -31,8 +30,8 @@ public record Input(
         Share share,
         int firstReader,
         int readers,
-        @Added Optional<List<Slice>> slices,
-        @Added Optional<List<String>> keyFilters) {
+        Optional<List<Slice>> slices,
+        Optional<List<String>> keyFilters) {
 
     public Input(
             String name,

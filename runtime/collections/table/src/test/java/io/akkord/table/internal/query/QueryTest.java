@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Task;
-import io.akkord.core.graph.FormatVersion;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.execution.allow.AllowList;
@@ -142,18 +141,16 @@ class QueryTest {
     }
 
     @Test
-    void onlyAClusterOfTheNewestVersionScattersRows() throws Exception {
+    void aWideExchangeScattersItsRows() throws Exception {
         Query query = oracle.fixedPlan("select distinct k from large", WIDE);
-        assertThat(stored(query, FormatVersion.OLDEST))
-                .contains("stage.Buckets")
-                .doesNotContain("Scatter");
-        assertThat(stored(query, FormatVersion.CURRENT)).contains("Scatter").doesNotContain("stage.Buckets");
+
+        assertThat(stored(query)).contains("Scatter").doesNotContain("stage.Buckets");
     }
 
-    private static String stored(Query query, int version) {
+    private static String stored(Query query) {
         ValueCodec codec = new ValueCodec(AllowList.everything(), QueryTest.class.getClassLoader());
         Graph graph = Graph.of(Task.gather(query.partitions(new Oracle.Texts())));
-        GraphCompiler compiler = new GraphCompiler(new OperationEncoder(codec.forGraph(version)), GraphOptions.DEFAULT);
+        GraphCompiler compiler = new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT);
         return new String(SegmentCodec.encode(compiler.extend(graph.outputs())), StandardCharsets.ISO_8859_1);
     }
 

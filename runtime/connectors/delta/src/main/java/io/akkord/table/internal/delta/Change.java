@@ -1,7 +1,6 @@
 package io.akkord.table.internal.delta;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.akkord.api.internal.Added;
 import io.akkord.table.internal.scan.Value;
 import io.akkord.table.internal.value.Names;
 import io.akkord.table.internal.write.WriteOptions.Condition;
@@ -27,7 +26,7 @@ public record Change(
         Map<String, String> parameters,
         List<LoggedFile> added,
         Removal removal,
-        @Added Optional<Transaction> transaction) {
+        Optional<Transaction> transaction) {
 
     Change(
             DeltaWrite write,

@@ -1,6 +1,5 @@
 package io.akkord.learn.prepare.internal.fitted;
 
-import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Rows;
@@ -16,7 +15,7 @@ import java.util.Optional;
  * @param values NaN for a number that stays missing
  * @param leavesGaps is true if the training rows lacked such a number
  */
-public record Filling(Layout layout, double[] values, @Added Optional<Boolean> leavesGaps) implements Transform {
+public record Filling(Layout layout, double[] values, Optional<Boolean> leavesGaps) implements Transform {
 
     public Filling(Layout layout, double[] values) {
         this(layout, values, Optional.empty());

@@ -1,6 +1,5 @@
 package io.akkord.learn.prepare.internal.fitted;
 
-import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
@@ -20,11 +19,8 @@ import java.util.stream.LongStream;
  * @param words sorted
  * @param wordsPerRow how many different ones a training row had on average, if that is known
  */
-public record WordCounts(
-        Layout input,
-        Feature text,
-        List<String> words,
-        @Added Optional<Double> wordsPerRow) implements Transform {
+public record WordCounts(Layout input, Feature text, List<String> words, Optional<Double> wordsPerRow)
+        implements Transform {
 
     private static final double USUAL_WORDS_PER_ROW = 200;
 

@@ -1,6 +1,5 @@
 package io.akkord.learn.tree.internal.lightgbm;
 
-import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.internal.fitting.Interrupts;
 import java.util.List;
@@ -28,8 +27,8 @@ public record Tree(
         double[] gains,
         double[] values,
         int[] rows,
-        @Added Optional<List<int[]>> categories,
-        @Added Optional<Rows> shares) {
+        Optional<List<int[]>> categories,
+        Optional<Rows> shares) {
 
     static final int CATEGORICAL = 1;
     static final int MISSING_LEFT = 2;

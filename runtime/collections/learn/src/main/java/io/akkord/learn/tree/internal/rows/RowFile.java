@@ -2,7 +2,6 @@ package io.akkord.learn.tree.internal.rows;
 
 import io.akkord.api.Blob;
 import io.akkord.api.Task;
-import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
@@ -25,13 +24,7 @@ import java.util.function.Function;
  * @param scores what the trees so far give each row; it is empty before the first round of boosting
  */
 public record RowFile(
-        int count,
-        int width,
-        long stored,
-        boolean isSparse,
-        Blob slices,
-        Blob scores,
-        @Added Optional<Boolean> isWeighted) {
+        int count, int width, long stored, boolean isSparse, Blob slices, Blob scores, Optional<Boolean> isWeighted) {
 
     private static final int SLICE_NUMBERS = 1 << 15;
 

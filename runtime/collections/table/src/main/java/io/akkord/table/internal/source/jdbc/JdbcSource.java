@@ -2,7 +2,6 @@ package io.akkord.table.internal.source.jdbc;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.table.format.JdbcOptions;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.operand.DatabaseTexts;
@@ -48,11 +47,8 @@ public record JdbcSource(Database database, String query, Split split) {
                                     .orElse(1)));
         });
         boolean pushesDown = GivenOptions.of(options.given()).flag(PUSHDOWN).orElse(true);
-        List<Column> declared = session.compute(Task.call(JdbcSource::describeColumns, source, pushesDown)
-                .impure()
-                .before(
-                        GraphFeature.DATABASE_TABLES,
-                        () -> Task.call(JdbcSource::describeQuery, source).impure()));
+        List<Column> declared = session.compute(
+                Task.call(JdbcSource::describeColumns, source, pushesDown).impure());
         List<Column> fetched = declared.stream()
                 .map(column -> DatabaseTexts.isFetchedAsText(column) ? new Column(column.name(), "VARCHAR") : column)
                 .toList();

@@ -1,7 +1,5 @@
 package io.akkord.table.internal.source.text;
 
-import io.akkord.api.internal.Added;
-import io.akkord.api.internal.GraphFeature;
 import io.akkord.table.internal.source.GivenOptions;
 import java.nio.charset.Charset;
 import java.util.Optional;
@@ -13,11 +11,7 @@ import java.util.Optional;
  * @param sampleRows {@link Long#MAX_VALUE} for all
  * @param explicitSampleRows present if the user has asked for exactly as many rows as the default sample has
  */
-public record TextSettings(
-        String encoding,
-        long sampleRows,
-        int maxRowBytes,
-        @Added(requires = GraphFeature.EXPLICIT_OPTIONS) Optional<Long> explicitSampleRows) {
+public record TextSettings(String encoding, long sampleRows, int maxRowBytes, Optional<Long> explicitSampleRows) {
     private static final long USUAL_SAMPLE = 20_000;
 
     public static TextSettings of(GivenOptions options, int usualMaxRowBytes) {

@@ -1,7 +1,0 @@
-package io.akkord.stream.internal.compat;
-
-import io.akkord.stream.internal.plan.Head;
-import java.util.List;
-
-/** A keyed operator of a stream of release 0.2. */
-public record KeyedHead(List<Head.Input> inputs, Operator operator) implements Head {}

@@ -1,0 +1,93 @@
+package io.akkord.legacy.value;
+
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.execution.value.OldValues;
+import io.akkord.execution.value.layout.Members;
+import io.akkord.legacy.Release;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The service through which the codec reads and hashes the values of earlier releases. */
+public final class EarlierValues implements OldValues {
+
+    /** These saves replaced existing data, which today's refuse unless they are told to. */
+    private static final Map<String, String> REPLACING = Map.of(
+            "io.akkord.array.store.Stack#writePart", "writeReplacement",
+            "io.akkord.array.store.StagedZarr#begin", "beginReplacement",
+            "io.akkord.image.ImageTasks#saveFile", "replaceFile",
+            "io.akkord.image.ImageTasks#saveRaster", "replaceRaster",
+            "io.akkord.image.TiffParts#write", "writeReplacement",
+            "io.akkord.image.TiffParts#join", "joinReplacement");
+
+    @Override
+    public Optional<Object> read(String className, int shape, Supplier<@Nullable Object> next, Records records) {
+        return StoredShapes.of(className)
+                .flatMap(shapes -> shapes.read(className, shape, next))
+                .map(stored -> changeOf(className).read().apply(stored, records));
+    }
+
+    @Override
+    public boolean namesMembers(String release) {
+        return Release.named(release).isAtLeast(Release.V0_3);
+    }
+
+    @Override
+    public Optional<StoredRecord> asStoredBy(
+            String release, String className, int shape, Supplier<Map<String, @Nullable Object>> members) {
+        return StoredShapes.of(className)
+                .filter(shapes -> !shapes.isOnly(shape))
+                .map(_ -> changeOf(className).write().apply(new OldRecord(className, members.get())))
+                .filter(EarlierValues::isExpressible)
+                .map(record -> stored(record, Release.named(release)));
+    }
+
+    /** A member that a record has gained since must say nothing. */
+    private static boolean isExpressible(OldRecord record) {
+        List<String> known = StoredShapes.of(record.className()).orElseThrow().members();
+        return record.members().entrySet().stream()
+                .allMatch(member -> known.contains(member.getKey()) || Members.isAbsent(member.getValue()));
+    }
+
+    private static StoredRecord stored(OldRecord record, Release release) {
+        StoredShapes shapes = StoredShapes.of(record.className()).orElseThrow();
+        Map.Entry<Integer, Integer> shape = shapes.shapeOf(record, release);
+        return new StoredRecord(
+                record.className(),
+                shape.getKey(),
+                shapes.members().subList(0, shape.getValue()).stream()
+                        .<@Nullable Object>map(
+                                name -> component(record.members().get(name), release))
+                        .toList());
+    }
+
+    private static @Nullable Object component(@Nullable Object value, Release release) {
+        return switch (value) {
+            case OldRecord nested -> stored(nested, release);
+            case Optional<?> optional -> optional.map(content -> component(content, release));
+            case null, default -> value;
+        };
+    }
+
+    /** Whether a record has changed in more than added members. */
+    public static boolean converts(String className) {
+        return !changeOf(className).equals(RecordChange.NONE);
+    }
+
+    /** The changes of a library are loaded only for its own records, because the others may be missing. */
+    private static RecordChange changeOf(String className) {
+        Map<String, RecordChange> changes = switch (className.split("\\.")[2]) {
+            case "api" -> ApiRecords.CHANGES;
+            default -> Map.of();
+        };
+        return changes.getOrDefault(className, RecordChange.NONE);
+    }
+
+    @Override
+    public OperationSpec withStoredMeaning(OperationSpec operation) {
+        String method = REPLACING.get(operation.className() + "#" + operation.methodName());
+        return method == null ? operation : operation.withMethodName(method);
+    }
+}

@@ -1,0 +1,47 @@
+package io.akkord.legacy.value;
+
+import io.akkord.execution.value.OldValues;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A record by the names of its members, on its way between a stored form and today's.
+ *
+ * @param className the name by which its class travels
+ */
+public record OldRecord(String className, Map<String, @Nullable Object> members) {
+
+    public OldRecord(String className) {
+        this(className, Map.of());
+    }
+
+    /** @throws IllegalArgumentException if there is no such member, or it is null */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"
+    }) // The shape of a record fixes the types of its members.
+    public <T> T get(String name) {
+        Object value = members.get(name);
+        if (value == null) {
+            throw new IllegalArgumentException("the record " + className + " has no " + name);
+        }
+        return (T) value;
+    }
+
+    public OldRecord with(String name, @Nullable Object value) {
+        Map<String, @Nullable Object> all = new LinkedHashMap<>(members);
+        all.put(name, value);
+        return new OldRecord(className, all);
+    }
+
+    public OldRecord without(String... names) {
+        Map<String, @Nullable Object> rest = new LinkedHashMap<>(members);
+        Stream.of(names).forEach(rest::remove);
+        return new OldRecord(className, rest);
+    }
+
+    /** Returns today's record of this class with these members. */
+    public Object make(OldValues.Records records) {
+        return records.make(className, members);
+    }
+}
