@@ -5,6 +5,7 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.history.Stages;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
+import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.table.internal.stage.MeasuredTask;
@@ -20,7 +21,8 @@ public final class TableStages implements Stages {
 
     @Override
     public Optional<String> describe(OperationSpec operation) {
-        if (!List.of(StageTask.class.getName(), MeasuredTask.class.getName()).contains(operation.className())) {
+        if (!List.of(StableNames.of(StageTask.class), StableNames.of(MeasuredTask.class))
+                .contains(operation.className())) {
             return Optional.empty();
         }
         try {

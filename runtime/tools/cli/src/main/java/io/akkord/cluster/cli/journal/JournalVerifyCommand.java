@@ -12,6 +12,7 @@ import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.checkpoint.CheckpointStore;
 import io.akkord.execution.checkpoint.StoreLocation;
 import io.akkord.execution.checkpoint.StoreRows;
+import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.replay.GraphJournal;
@@ -136,7 +137,7 @@ final class JournalVerifyCommand implements Callable<Integer> {
     }
 
     static StoreCheck storeCheck(StoreLocation checkpoints) {
-        AllowList figures = AllowList.of(List.of(StreamFigures.class.getName()));
+        AllowList figures = AllowList.of(List.of(StableNames.of(StreamFigures.class)));
         return new StoreCheck(checkpoints, new ValueCodec(figures, StreamFigures.class.getClassLoader())::decode);
     }
 
