@@ -193,7 +193,7 @@ public final class Sweep<W> {
         SweepReport report = run();
         if (!report.violations().isEmpty()) {
             throw new AssertionError(
-                    report.toString(), report.violations().get(0).cause().orElse(null));
+                    report.toString(), report.violations().getFirst().cause().orElse(null));
         }
         return report;
     }

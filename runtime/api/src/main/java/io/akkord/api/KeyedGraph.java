@@ -110,7 +110,7 @@ final class KeyedGraph {
         List<String> found = new ArrayList<>(path.subList(path.indexOf(key), path.size()));
         java.util.Collections.reverse(found);
         List<String> shown = new ArrayList<>(found.subList(0, Math.min(found.size(), SHOWN_KEYS)));
-        shown.add(found.size() > SHOWN_KEYS ? "… (" + found.size() + " keys)" : shown.get(0));
+        shown.add(found.size() > SHOWN_KEYS ? "… (" + found.size() + " keys)" : shown.getFirst());
         return shown;
     }
 }

@@ -147,8 +147,8 @@ public final class Saga {
     public void undo() {
         List<RuntimeException> failures = undoAll();
         if (!failures.isEmpty()) {
-            failures.stream().skip(1).forEach(failures.get(0)::addSuppressed);
-            throw failures.get(0);
+            failures.stream().skip(1).forEach(failures.getFirst()::addSuppressed);
+            throw failures.getFirst();
         }
     }
 
@@ -201,6 +201,6 @@ public final class Saga {
                     "a step of a saga must contain exactly one effect, and no flatMap, recover or onCancel, but this one has "
                             + actions.size() + " effects; give each effect a step and an undo of its own");
         }
-        return actions.get(0);
+        return actions.getFirst();
     }
 }

@@ -555,11 +555,11 @@ public final class Task<T> {
             List<Task<T>> next = new ArrayList<>(level.size() / fanIn + 1);
             for (int i = 0; i < level.size(); i += fanIn) {
                 List<Task<T>> group = level.subList(i, Math.min(i + fanIn, level.size()));
-                next.add(group.size() == 1 ? group.get(0) : fold(group, operation));
+                next.add(group.size() == 1 ? group.getFirst() : fold(group, operation));
             }
             level = next;
         }
-        return level.get(0);
+        return level.getFirst();
     }
 
     /**

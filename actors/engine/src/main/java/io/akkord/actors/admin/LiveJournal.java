@@ -58,7 +58,7 @@ public record LiveJournal(ActorSystem<?> system, JournalBackend backend) {
 
     /** Where a stretch is empty its events were deleted, and the first that is left is looked for. */
     CompletionStage<AdminReply> events(AdminCommand.ReadEvents wanted) {
-        int count = Math.max(1, Math.min(LONGEST_STRETCH, wanted.count()));
+        int count = Math.clamp(wanted.count(), 1, LONGEST_STRETCH);
         return read(wanted.history(), wanted.from(), Math.min(wanted.last(), wanted.from() + count - 1), count)
                 .thenCompose(events -> events.isEmpty()
                         ? read(wanted.history(), wanted.from(), wanted.last(), 1)

@@ -72,11 +72,11 @@ record WorkerQuestions(
                     + " the class, or start such a worker"));
         }
         Supplier<CompletionStage<AdminReply>> others = () -> convertAt(workers.subList(1, workers.size()), signal);
-        return isOwn(workers.get(0))
+        return isOwn(workers.getFirst())
                 ? others.get()
                 : new NodeSurvey(system)
                         .ask(
-                                workers.get(0),
+                                workers.getFirst(),
                                 asker -> new AdminCommand.ConvertSignal(
                                         signal.program(), signal.type(), signal.text(), false, asker))
                         .exceptionally(silent -> new AdminReply.Failed(silent.toString()))

@@ -79,7 +79,7 @@ final class IndexedGraphs {
                 page -> {
                     Optional<CompletionStage<List<Map.Entry<String, IndexedState>>>> next = page.size() < A_PAGE
                             ? Optional.empty()
-                            : Optional.of(index.states(page.get(page.size() - 1).getKey(), A_PAGE));
+                            : Optional.of(index.states(page.getLast().getKey(), A_PAGE));
                     page.forEach(each -> add(each.getKey(), each.getValue()));
                     return next.map(rest -> addAll(rest, index, thread))
                             .orElseGet(() -> CompletableFuture.completedStage(this));

@@ -65,7 +65,7 @@ final class CodeSender {
     }
 
     private static String hashOf(List<CodeFile> program) {
-        return program.get(program.size() - 1).hash();
+        return program.getLast().hash();
     }
 
     private List<CodeFile> sent(ProgramOrigin origin) throws IOException {

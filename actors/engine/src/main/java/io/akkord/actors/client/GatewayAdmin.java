@@ -120,7 +120,7 @@ final class GatewayAdmin implements ClusterAdmin {
     public List<String> stateFiles(String stream) {
         List<String> all = new ArrayList<>();
         for (boolean more = true; more; ) {
-            String behind = all.isEmpty() ? "" : all.get(all.size() - 1);
+            String behind = all.isEmpty() ? "" : all.getLast();
             more = all.addAll(channel.ask(
                             AdminReply.StateFileNames.class,
                             asker -> new AdminCommand.ListStateFiles(stream, behind, asker))
@@ -150,7 +150,7 @@ final class GatewayAdmin implements ClusterAdmin {
         List<GraphId> all = new ArrayList<>();
         List<String> page = List.of("");
         while (!page.isEmpty()) {
-            page = Results.await(GraphSearch.ids(gateway, prefix, ended, page.get(page.size() - 1)));
+            page = Results.await(GraphSearch.ids(gateway, prefix, ended, page.getLast()));
             page.forEach(id -> all.add(new GraphId(id)));
         }
         return all;

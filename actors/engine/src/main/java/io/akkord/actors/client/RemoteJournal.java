@@ -94,7 +94,7 @@ final class RemoteJournal implements JournalStore {
         List<StoredName> page = namesBehind("");
         while (!page.isEmpty()) {
             page.forEach(consumer);
-            page = namesBehind(page.get(page.size() - 1).key());
+            page = namesBehind(page.getLast().key());
         }
     }
 

@@ -132,7 +132,7 @@ final class SendingEncoder implements ValueEncoder {
         if (!classes.isEmpty()) {
             return List.copyOf(classes);
         }
-        Class<?> any = callers.isEmpty() ? sources.iterator().next() : callers.get(0);
+        Class<?> any = callers.isEmpty() ? sources.iterator().next() : callers.getFirst();
         return List.of(new ProgramCode.ClassVersion(any.getNestHost().getName(), 0));
     }
 }

@@ -42,7 +42,7 @@ final class NodeLeaving {
         } else if (coordinators.contains(self)) {
             directory.tell(new DirectoryCommand.AskToLeave(ask.node(), ask.replyTo()));
         } else if (!coordinators.isEmpty()) {
-            VersionAnnouncement.gateway(system, coordinators.get(0)).tell(ask);
+            VersionAnnouncement.gateway(system, coordinators.getFirst()).tell(ask);
         }
     }
 

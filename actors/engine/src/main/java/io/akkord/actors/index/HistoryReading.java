@@ -137,6 +137,6 @@ final class HistoryReading {
                 .findFirst()
                 .map(CompletableFuture::completedStage)
                 .orElseGet(() -> index.events(id, number, 1)
-                        .thenApply(page -> page.events().get(0)));
+                        .thenApply(page -> page.events().getFirst()));
     }
 }

@@ -33,7 +33,7 @@ public record MeasurementFiles(Path directory) {
             Files.createDirectory(directory);
         }
         List<Long> files = files();
-        long last = files.isEmpty() ? 0 : files.get(files.size() - 1);
+        long last = files.isEmpty() ? 0 : files.getLast();
         if (files.isEmpty() || Files.size(path(last)) + lines.length() > limit / FILES) {
             for (long old : files.subList(0, Math.max(0, files.size() - FILES + 1))) {
                 Files.deleteIfExists(path(old));

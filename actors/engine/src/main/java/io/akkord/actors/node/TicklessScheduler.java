@@ -214,7 +214,7 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
     }
 
     private static long bounded(FiniteDuration time) {
-        return Math.max(0, Math.min(LONGEST_NANOS, time.toNanos()));
+        return Math.clamp(time.toNanos(), 0, LONGEST_NANOS);
     }
 
     /** Drops all timers but those that Akka marks to be run now, such as the shutdown of its dispatchers. */

@@ -33,7 +33,7 @@ final class StuckBodies {
         if (all.size() >= limit) {
             unwell.complete(all.size() + " tasks ignore their interrupts (akkord.worker.stuck-limit is " + limit
                     + "), the last of them task " + body.task() + " of graph " + body.graph()
-                    + (body.stack().isEmpty() ? "" : " at " + body.stack().get(0)));
+                    + (body.stack().isEmpty() ? "" : " at " + body.stack().getFirst()));
         }
         return body;
     }

@@ -235,7 +235,8 @@ final class CheckedConfig {
                     + ") is not a valid " + kind + " name; allowed: at most 64 letters, digits and _ . @ -,"
                     + " a letter or digit first");
         }
-        for (String key : names(new Setting.Text(at, "{ " + keys.get(0) + " = ... } and further keys of " + keys))) {
+        for (String key :
+                names(new Setting.Text(at, "{ " + keys.getFirst() + " = ... } and further keys of " + keys))) {
             if (!keys.contains(key)) {
                 throw new SettingsException(at + "." + key + " (" + Origins.of(config, at) + ") is not a setting. A "
                         + kind + " has " + keys + ", and a name with a dot needs quotes");

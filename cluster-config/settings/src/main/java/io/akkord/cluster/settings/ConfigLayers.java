@@ -240,7 +240,7 @@ public final class ConfigLayers {
                 requireReadable(Map.entry(path, value));
                 user = user.withValue(path, value);
             }
-            keys.remove(keys.size() - 1);
+            keys.removeLast();
         }
         return user;
     }

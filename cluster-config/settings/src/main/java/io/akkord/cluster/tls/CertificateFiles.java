@@ -109,7 +109,7 @@ public final class CertificateFiles {
     public static void renew(Path out, List<String> hosts, Path authority, Duration left) {
         Path fresh = out.resolve("new-" + ProcessHandle.current().pid());
         try {
-            X509Certificate old = Pem.certificates(out.resolve(NODE)).get(0);
+            X509Certificate old = Pem.certificates(out.resolve(NODE)).getFirst();
             List<String> names = hosts.isEmpty() ? CertificateNames.of(old).all() : hosts;
             String subject =
                     UserCertificates.userOf(old).map(UserCertificates::subject).orElse(NODE_SUBJECT);

@@ -40,7 +40,7 @@ public final class TlsMaterial {
             throws GeneralSecurityException, IOException {
         this.context = context(trust, chain, key);
         this.file = file;
-        this.certificate = chain.get(0);
+        this.certificate = chain.getFirst();
         this.chain = chain;
         this.key = key;
         this.trust = trust;
@@ -60,9 +60,9 @@ public final class TlsMaterial {
     public static TlsMaterial load(Path authority, Path certificate, Path key) {
         List<X509Certificate> trusted = Pem.certificates(authority);
         List<X509Certificate> chain = Pem.certificates(certificate);
-        PrivateKey secret = Pem.key(key, chain.get(0).getPublicKey().getAlgorithm());
-        checkDates(certificate, chain.get(0));
-        checkPair(certificate, chain.get(0), key, secret);
+        PrivateKey secret = Pem.key(key, chain.getFirst().getPublicKey().getAlgorithm());
+        checkDates(certificate, chain.getFirst());
+        checkPair(certificate, chain.getFirst(), key, secret);
         try {
             return new TlsMaterial(certificate, chain, secret, trust(trusted));
         } catch (GeneralSecurityException | IOException e) {

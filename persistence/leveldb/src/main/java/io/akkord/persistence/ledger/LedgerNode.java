@@ -51,7 +51,7 @@ public final class LedgerNode implements AutoCloseable {
                     """.formatted(i, LevelDbJournal.class.getName(), quoted(journals.get(i))));
         }
         config.append("akka.persistence.snapshot-store.local.dir = %s\n"
-                .formatted(quoted(journals.get(0).resolveSibling("snapshots"))));
+                .formatted(quoted(journals.getFirst().resolveSibling("snapshots"))));
         Config parsed = ConfigFactory.parseString(config.toString())
                 .withFallback(ConfigFactory.defaultReference())
                 .resolve();

@@ -53,7 +53,7 @@ public sealed interface PastMoment {
      */
     static int least(List<? extends StoredEvent<?>> events) {
         int count = 0;
-        if (!events.isEmpty() && events.get(0).number() > 1) {
+        if (!events.isEmpty() && events.getFirst().number() > 1) {
             while (count < events.size() && isOpening(events.get(count).event())) {
                 count++;
             }
@@ -98,7 +98,7 @@ public sealed interface PastMoment {
     record AfterEvent(long number) implements PastMoment {
         @Override
         public int eventsBefore(List<? extends StoredEvent<?>> events) {
-            long before = events.isEmpty() ? 0 : events.get(0).number() - 1;
+            long before = events.isEmpty() ? 0 : events.getFirst().number() - 1;
             long first = before + least(events);
             if (number > before + events.size() || number < first) {
                 throw new IllegalArgumentException("there are events " + (before + 1) + " to "

@@ -77,7 +77,7 @@ public record BackupManifest(long journal, Map<String, Long> stateFiles, List<St
         behind("state ", lines)
                 .map(line -> line.split(" "))
                 .forEach(words -> files.put(words[0], Long.valueOf(words[1])));
-        return lines.get(0).equals("journal " + journal)
+        return lines.getFirst().equals("journal " + journal)
                 ? Optional.of(new BackupManifest(
                         journal,
                         files,

@@ -83,7 +83,7 @@ public sealed interface Finding {
         }
 
         public String message() {
-            return names.get(0) + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "")
+            return names.getFirst() + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "")
                     + " could not be copied up to the same moment as the rest of the backup, so a restore may lack what"
                     + " graphs did to other graphs or to streams meanwhile; prefer another backup";
         }

@@ -138,7 +138,7 @@ public final class JournalCheck {
             throw cause;
         }
         historiesWhole = false;
-        Optional<FilePosition> place = Optional.of(files.damages().get(0).place());
+        Optional<FilePosition> place = Optional.of(files.damages().getFirst().place());
         HighWaterMark.ids(HighWaterMark.directoryBeside(journal)).stream()
                 .filter(wanted)
                 .forEach(id -> findings.accept(

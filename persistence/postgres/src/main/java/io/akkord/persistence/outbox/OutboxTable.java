@@ -55,7 +55,7 @@ public record OutboxTable(IndexTables tables) {
 
     public String database(Connection connection) throws SQLException {
         return tables.query(connection, "SELECT " + OutboxWriter.DATABASE, row -> row.getString(1))
-                .get(0);
+                .getFirst();
     }
 
     public List<Claim> claim(Connection connection, int most) throws SQLException {
@@ -149,7 +149,7 @@ public record OutboxTable(IndexTables tables) {
         try (Connection connection = database.connectPatiently("akkord journal")) {
             boolean exists = tables.query(
                             connection, "SELECT to_regclass('%s.outbox') IS NOT NULL", row -> row.getBoolean(1))
-                    .get(0);
+                    .getFirst();
             return exists ? Set.copyOf(question.ask(new OutboxTable(tables), connection)) : Set.of();
         } catch (SQLException e) {
             throw PostgresProblems.explain(database, e);
@@ -158,7 +158,7 @@ public record OutboxTable(IndexTables tables) {
 
     public long countRefused(Connection connection) throws SQLException {
         return tables.query(connection, "SELECT count(*) FROM %s.outbox WHERE refused", row -> row.getLong(1))
-                .get(0);
+                .getFirst();
     }
 
     public List<Entry> list(Connection connection) throws SQLException {

@@ -129,7 +129,7 @@ final class ChainedInsert {
         void bind(PreparedStatement statement) throws SQLException {
             int columns = InsertShape.COLUMNS.size();
             for (int i = 0; i < columns; i++) {
-                statement.setObject(i + 1, rows.size() > 1 ? column(statement.getConnection(), i) : rows.get(0)[i]);
+                statement.setObject(i + 1, rows.size() > 1 ? column(statement.getConnection(), i) : rows.getFirst()[i]);
             }
             statement.setLong(columns + 1, System.currentTimeMillis());
             statement.setObject(columns + 2, payloads.toArray(byte[][]::new));

@@ -64,6 +64,6 @@ public record ChainedWrite(String persistenceId, long first, String writer, List
 
     /** The record that the first one follows. */
     ChainPosition before() {
-        return records.get(0).before();
+        return records.getFirst().before();
     }
 }

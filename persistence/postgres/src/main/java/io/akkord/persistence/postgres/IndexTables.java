@@ -56,7 +56,7 @@ public record IndexTables(String schema) {
     /** For readers, because a schema of an older release may lack them until it is migrated. */
     public boolean exist(Connection connection) throws SQLException {
         return query(connection, "SELECT to_regclass('%s.graph_state') IS NOT NULL", row -> row.getBoolean(1))
-                .get(0);
+                .getFirst();
     }
 
     Optional<StoredName> name(Connection connection, String key) throws SQLException {

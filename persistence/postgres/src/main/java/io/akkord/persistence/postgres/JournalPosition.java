@@ -35,7 +35,7 @@ record JournalPosition(String server, String snapshot, long ordering, List<Strin
             String[] writers = (String[]) row.getArray(4).getArray();
             return new JournalPosition(row.getString(1), row.getString(2), row.getLong(3), List.of(writers));
         };
-        return tables.query(connection, NOW, reader).get(0);
+        return tables.query(connection, NOW, reader).getFirst();
     }
 
     /** Whether all writers of this position had ended at the other one. */

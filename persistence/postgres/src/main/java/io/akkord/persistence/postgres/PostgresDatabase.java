@@ -90,7 +90,7 @@ public final class PostgresDatabase implements Extension {
             return reader.of(row);
         };
         return tables.query(connection, "SELECT (" + sql + "), " + timeline.expression(), both, values)
-                .get(0);
+                .getFirst();
     }
 
     public TimelineWatch timeline() {

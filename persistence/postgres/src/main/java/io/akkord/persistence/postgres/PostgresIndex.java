@@ -190,7 +190,7 @@ public final class PostgresIndex implements GraphIndex {
         Object[] values = {lastEvent, history, graph.key(), graph.key()};
         return change(connection -> {
             if (!tables.query(connection, ERASE, row -> row.getBoolean(1), values)
-                    .get(0)) {
+                    .getFirst()) {
                 throw new HistoryChangedException(history, lastEvent);
             }
             return true;

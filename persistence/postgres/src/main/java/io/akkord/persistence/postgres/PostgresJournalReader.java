@@ -123,7 +123,7 @@ public final class PostgresJournalReader implements JournalStore {
             List<StoredName> page = index.exist(connection) ? index.names(connection, "", NAMES_A_PAGE) : List.of();
             while (!page.isEmpty()) {
                 page.forEach(consumer);
-                page = index.names(connection, page.get(page.size() - 1).key(), NAMES_A_PAGE);
+                page = index.names(connection, page.getLast().key(), NAMES_A_PAGE);
             }
         } catch (SQLException e) {
             throw failure(e);

@@ -109,7 +109,7 @@ record Tombstones(IndexTables tables) {
                 ? OptionalLong.of(row.getLong(1))
                 : OptionalLong.empty();
         OptionalLong last =
-                tables.query(connection, PAGE, end, behind, SEARCHED_AT_A_TIME).get(0);
+                tables.query(connection, PAGE, end, behind, SEARCHED_AT_A_TIME).getFirst();
         if (last.isEmpty()) {
             return last;
         }

@@ -50,7 +50,7 @@ final class OrphanSweep {
         try {
             List<String> last = List.of("");
             while (!last.isEmpty()) {
-                String behind = last.get(0);
+                String behind = last.getFirst();
                 last = connections.call(connection ->
                         tables.query(connection, PAGE, row -> row.getString(1), behind, GraphHistories.idOfKey("")));
             }

@@ -141,7 +141,7 @@ public final class PostgresRows implements FileRows, RowFolders {
                         nameOf(file),
                         content,
                         replace)
-                .get(0);
+                .getFirst();
     }
 
     @Override

@@ -66,7 +66,7 @@ public final class EntityGraph {
         List<?> fields = (List<?>) request;
         Task<Parts<Object>> call = Task.call(EntityGraph::invoke, fields, state).impure();
         Task<Object> answer =
-                Task.part(call, 1).withKey(answerTo((String) fields.get(0))).checkpointed();
+                Task.part(call, 1).withKey(answerTo((String) fields.getFirst())).checkpointed();
         return next(
                 Task.<Object, Object, List<?>>combine(EntityGraph::stateAfter, Task.part(call, 0), answer)
                         .checkpointed()
@@ -81,7 +81,7 @@ public final class EntityGraph {
         TaskCodec codec = TaskCodec.current();
         Object object = state.isEmpty()
                 ? ((Portable<Operation0<?>>) request.get(1)).get().apply()
-                : codec.copy(state.get(0));
+                : codec.copy(state.getFirst());
         Optional<CallDigest> digest = CallDigest.ofRequest(request);
         Object answer = request.size() == (digest.isPresent() ? 4 : 3)
                 ? ((Portable<Operation1<Object, ?>>) request.get(2)).get().apply(object)

@@ -34,7 +34,8 @@ public final class ExchangeInputs extends AbstractList<Task<?>> {
 
     /** Empty unless the input is a part of an exchange. */
     private static List<Task<?>> producersOf(Task<?> input) {
-        return input.kind() == Task.Kind.PART && input.inputs().get(0).inputs() instanceof ExchangeProducers producers
+        return input.kind() == Task.Kind.PART
+                        && input.inputs().getFirst().inputs() instanceof ExchangeProducers producers
                 ? producers
                 : List.of();
     }

@@ -110,7 +110,7 @@ public final class StandingGraphs {
             if (rounds.isEmpty()) {
                 throw new GraphNotFoundException("there is no stream " + stream + "; start it");
             }
-            GraphStatus newest = rounds.get(rounds.size() - 1);
+            GraphStatus newest = rounds.getLast();
             if (changed.containsKey(newest.id())) {
                 return changed.get(newest.id());
             }

@@ -28,7 +28,7 @@ public final class TextColumns {
 
     /** Returns how many positions of a terminal each column takes. */
     public static int[] widths(List<List<String>> rows) {
-        return IntStream.range(0, rows.get(0).size())
+        return IntStream.range(0, rows.getFirst().size())
                 .map(column -> rows.stream()
                         .mapToInt(row -> width(row.get(column)))
                         .max()

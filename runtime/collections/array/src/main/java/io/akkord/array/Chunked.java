@@ -125,7 +125,7 @@ public final class Chunked
 
     private static Task<Block> whole(Chunked array, List<Task<Block>> tasks) {
         if (tasks.size() == 1) {
-            return tasks.get(0);
+            return tasks.getFirst();
         }
         return Task.combine(Rearrangement::assemble, Task.literal(assembly(array)), Task.gather(tasks));
     }
@@ -168,7 +168,7 @@ public final class Chunked
         List<Block> blocks = java.util.stream.IntStream.range(0, chunks().count())
                 .mapToObj(chunk)
                 .toList();
-        return blocks.size() == 1 ? blocks.get(0) : Rearrangement.assemble(assembly(this), blocks);
+        return blocks.size() == 1 ? blocks.getFirst() : Rearrangement.assemble(assembly(this), blocks);
     }
 
     /**
@@ -184,7 +184,7 @@ public final class Chunked
      * }</pre>
      */
     public Block compute(Session session) {
-        return compute(session, this).get(0);
+        return compute(session, this).getFirst();
     }
 
     /**

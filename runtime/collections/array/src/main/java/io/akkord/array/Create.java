@@ -276,6 +276,6 @@ public final class Create {
                 Op.CAST,
                 array.dtype(),
                 aligned.chunks(),
-                List.of(aligned.nodes().get(0))));
+                List.of(aligned.nodes().getFirst())));
     }
 }

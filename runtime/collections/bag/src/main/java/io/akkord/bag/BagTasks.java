@@ -53,7 +53,7 @@ public final class BagTasks<T> {
     public Task<Optional<T>> reduce(Operation2<T, T, T> reduce) {
         return layout.summarize(new Narrow.Reduce<>(Portable.of(reduce)))
                 .end(new Ending.First<>())
-                .get(0);
+                .getFirst();
     }
 
     /** Returns a task that finds the records with the largest keys, like {@link Actions#topK}. */
@@ -82,6 +82,6 @@ public final class BagTasks<T> {
     }
 
     private Task<List<T>> listOf(OpenStage<T> single) {
-        return single.end(new Ending.ToList<>()).get(0);
+        return single.end(new Ending.ToList<>()).getFirst();
     }
 }

@@ -107,7 +107,7 @@ public final class Images {
     }
 
     private static int imagesOfAPartition(int images) {
-        return Math.max(LEAST_IMAGES_OF_A_PARTITION, Math.min(MOST_IMAGES_OF_A_PARTITION, images / USUAL_PARTITIONS));
+        return Math.clamp(images / USUAL_PARTITIONS, LEAST_IMAGES_OF_A_PARTITION, MOST_IMAGES_OF_A_PARTITION);
     }
 
     /**

@@ -21,7 +21,7 @@ final class LeftOut {
                     "not read as images in {0}: {1}, such as {2}",
                     FileNames.bare(text),
                     kinds(files),
-                    files.get(0));
+                    files.getFirst());
         }
     }
 

@@ -53,7 +53,7 @@ final class Extras {
     }
 
     private static boolean isOfImages(List<Integer> shape, List<String> names) {
-        return shape.size() == 3 && names.isEmpty() && (shape.get(0) == 1 || shape.get(0) == 3);
+        return shape.size() == 3 && names.isEmpty() && (shape.getFirst() == 1 || shape.getFirst() == 3);
     }
 
     static Model withThreshold(Model model, Description description) throws IOException {

@@ -169,7 +169,7 @@ public final class RecordStream<T> {
      * @throws IllegalStateException if this stream was not returned directly by {@link KeyedStream#process}
      */
     public <S> RecordStream<S> sideOutput(SideOutput<S> output) {
-        Branch first = branches.get(0);
+        Branch first = branches.getFirst();
         if (branches.size() > 1
                 || first.steps().size() > 1
                 || !(first.head() instanceof Head.Operate keyed

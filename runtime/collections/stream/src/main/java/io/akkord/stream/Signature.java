@@ -24,8 +24,8 @@ record Signature(String parameter, String result) {
                         .toList();
                 return methods.size() == 1
                         ? new Signature(
-                                methods.get(0).getParameterTypes()[0].getName(),
-                                methods.get(0).getReturnType().getName())
+                                methods.getFirst().getParameterTypes()[0].getName(),
+                                methods.getFirst().getReturnType().getName())
                         : UNKNOWN;
             }
             Method describe = function.getClass().getDeclaredMethod("writeReplace");

@@ -94,7 +94,7 @@ public final class StreamHandle {
         if (rounds.isEmpty()) {
             throw new GraphNotFoundException("there is no stream " + series.stream() + "; start it");
         }
-        return rounds.get(rounds.size() - 1);
+        return rounds.getLast();
     }
 
     /**

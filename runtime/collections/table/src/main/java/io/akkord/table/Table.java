@@ -625,7 +625,7 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     Table derived(UnaryOperator<Table> step) {
-        return DerivedTables.of(List.of(this), inputs -> step.apply(inputs.get(0)));
+        return DerivedTables.of(List.of(this), inputs -> step.apply(inputs.getFirst()));
     }
 
     private Table paired(Table right, Function<TablePair, Table> step) {

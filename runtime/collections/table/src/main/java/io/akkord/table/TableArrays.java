@@ -80,7 +80,7 @@ public final class TableArrays {
                         .flatMap(length -> Stream.of(Exprs.min(length), Exprs.max(length)))
                         .toArray(Expr[]::new))
                 .rows()
-                .get(0);
+                .getFirst();
         List<Expr> fixed = new ArrayList<>();
         for (Column column : columns) {
             int index = lists.indexOf(column);

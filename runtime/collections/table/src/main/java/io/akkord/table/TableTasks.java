@@ -68,6 +68,6 @@ public final class TableTasks {
     /** Extracts a row count from a fetched batch. */
     @WorkerCallable
     static long countOf(Batch batch) {
-        return (Long) Objects.requireNonNull(batch.rows().get(0).get(0));
+        return (Long) Objects.requireNonNull(batch.rows().getFirst().getFirst());
     }
 }

@@ -406,7 +406,7 @@ public final class TableWriter {
         boolean isOnePiece = pieces.size() == 1;
         if (isOnePiece || format == OutputFormat.PARQUET) {
             FilePiece whole = table.runner.compute(
-                    isOnePiece ? pieces.get(0) : query.run(new Outputs.OneParquet(query.columns())));
+                    isOnePiece ? pieces.getFirst() : query.run(new Outputs.OneParquet(query.columns())));
             return destination -> {
                 destination.take(out -> file.write(List.of(whole.bytes()::open), out, table.runner.notices()::warn));
                 return whole.rows();

@@ -357,7 +357,7 @@ public final class Tables {
             throw new TableException(
                     "columns cannot be inferred from an empty list; pass the class too: of(records, Sale.class)");
         }
-        return given(records, records.get(0).getClass());
+        return given(records, records.getFirst().getClass());
     }
 
     /**

@@ -224,7 +224,7 @@ public final class Allocator {
                 line.key.shape().equals(SlotShape.PLAIN) && line.first().want().size() == Want.WHOLE;
         Claimant resident = worker.resident;
         Line.Place place = isPlain && resident != null && residence.mayStay(resident, nowNanos)
-                ? resident.places.get(0)
+                ? resident.places.getFirst()
                 : line.first();
         Claimant graph = place.graph();
         worker.resident = graph;
@@ -247,7 +247,7 @@ public final class Allocator {
         Claimant graph = place.graph();
         Want want = place.want();
         int tasks = Math.min(graph.unserved(want), (Want.WHOLE + want.size() - 1) / want.size());
-        int size = Math.max(Want.LEAST, Math.min(Want.WHOLE, tasks * want.size()));
+        int size = Math.clamp((long) tasks * want.size(), Want.LEAST, Want.WHOLE);
         wakeHead(line, nowNanos);
         line.reserved.clear();
         line.reservedQuota.clear();

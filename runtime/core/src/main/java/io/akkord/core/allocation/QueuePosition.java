@@ -17,7 +17,7 @@ record QueuePosition(String reason, boolean isFarBack) {
         if (graph.places.isEmpty()) {
             return new QueuePosition("", false);
         }
-        Line.Place place = graph.places.get(0);
+        Line.Place place = graph.places.getFirst();
         boolean isAtQuota = !books.isWithinQuota(place);
         if (graph.slots > 0 || graph.usage.quotaOnly() > 0) {
             long used = graph.slots / Want.WHOLE + graph.usage.quotaOnly();
@@ -29,7 +29,7 @@ record QueuePosition(String reason, boolean isFarBack) {
         }
         List<Claimant> ahead = ahead(place, nowNanos);
         String text = "waits for " + need(place.want().shape()) + " in pool " + graph.entitlement.pool()
-                + (ahead.isEmpty() ? "" : ", behind " + name(ahead.get(0), graph));
+                + (ahead.isEmpty() ? "" : ", behind " + name(ahead.getFirst(), graph));
         if (ahead.size() == FAR_BACK) {
             return new QueuePosition(text + " and many others", true);
         }

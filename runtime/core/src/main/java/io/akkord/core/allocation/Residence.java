@@ -25,7 +25,7 @@ final class Residence {
         if (!applies() || graph.places.size() != 1 || graph.entitlement.quota() > 0) {
             return false;
         }
-        Line.Place own = graph.places.get(0);
+        Line.Place own = graph.places.getFirst();
         return own.want().size() == Want.WHOLE
                 && own.want().shape().equals(SlotShape.PLAIN)
                 && books.lines.all().stream()

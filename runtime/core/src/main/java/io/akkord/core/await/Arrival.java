@@ -24,7 +24,7 @@ public record Arrival(long dueMillis, Given given) {
 
     /** What was put {@link #behind} these; empty if nothing was. */
     public static Optional<Arrival> in(List<LiteralBlock.Entry> literals) {
-        return Optional.of(literals.get(literals.size() - 1))
+        return Optional.of(literals.getLast())
                 .filter(last -> last.step() == 1)
                 .map(last -> new PackedReader(last.value()))
                 .map(in -> new Arrival(in.signed(), Given.readFrom(in)));

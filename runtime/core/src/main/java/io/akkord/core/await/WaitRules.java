@@ -70,7 +70,7 @@ public final class WaitRules {
                     + " unread signals, which is the limit; check their names, or send this one later");
         }
         return taker.filter(signal -> !fits(types, signal.type()))
-                .map(signal -> "the signal \"" + signal.name() + "\" is a " + types.get(0)
+                .map(signal -> "the signal \"" + signal.name() + "\" is a " + types.getFirst()
                         + ", and the graph waits for a " + signal.type() + "; send one of that type");
     }
 

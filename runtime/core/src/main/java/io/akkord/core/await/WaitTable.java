@@ -144,14 +144,14 @@ public final class WaitTable {
         String names = signals.entrySet().stream()
                 .limit(NAMED)
                 .map(each ->
-                        "\"" + each.getKey() + "\"" + typeOf(each.getValue().get(0)))
+                        "\"" + each.getKey() + "\"" + typeOf(each.getValue().getFirst()))
                 .collect(Collectors.joining(", "));
         return Optional.of((untaken == 1 ? "1 signal has" : untaken + " signals have") + " not been read: " + names
                 + (signals.size() > NAMED ? " and others" : ""));
     }
 
     private static String typeOf(Value signal) {
-        return signal.types().isEmpty() ? "" : " (" + signal.types().get(0) + ")";
+        return signal.types().isEmpty() ? "" : " (" + signal.types().getFirst() + ")";
     }
 
     /** Numbers and digests of the values in the checkpoint store, which are needed until the graph ends. */
@@ -197,7 +197,7 @@ public final class WaitTable {
     /** The latest signal of this name starts a run with these tasks if it stays unread. */
     public void requestRun(String name, byte[] tasks) {
         List<Value> kept = Objects.requireNonNull(signals.get(name));
-        kept.set(kept.size() - 1, kept.get(kept.size() - 1).starting(tasks));
+        kept.set(kept.size() - 1, kept.getLast().starting(tasks));
     }
 
     /** Returns the tasks of the run that an unread signal asks for. */
@@ -255,7 +255,7 @@ public final class WaitTable {
         // It may overtake an older signal of another type.
         long arrival = kept.isEmpty()
                 ? value.arrival()
-                : Math.min(value.arrival(), kept.get(0).arrival());
+                : Math.min(value.arrival(), kept.getFirst().arrival());
         kept.add(0, value.at(arrival));
     }
 

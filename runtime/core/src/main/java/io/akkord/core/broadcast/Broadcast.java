@@ -71,8 +71,8 @@ public final class Broadcast<W> {
         if (!isPopular()) {
             firstReceivers.add(receiver);
         }
-        while (!turns.isEmpty() && nowNanos - turns.get(0).beganNanos() > patienceNanos) {
-            end(turns.get(0), Outcome.SOURCE_FAILED);
+        while (!turns.isEmpty() && nowNanos - turns.getFirst().beganNanos() > patienceNanos) {
+            end(turns.getFirst(), Outcome.SOURCE_FAILED);
         }
         W relay = acceptsRelay ? freeRelay(receiver) : null;
         if (acceptsRelay && (turns.size() >= MOST_TURNS || (relay == null && !holderIsFree(nowNanos)))) {
@@ -111,7 +111,7 @@ public final class Broadcast<W> {
     /** The wait doubles with each additional transfer, so that a holder that is merely slow gets few of them. */
     private boolean holderIsFree(long nowNanos) {
         int sending = (int) turns.stream().filter(turn -> turn.relay() == null).count();
-        long waitNanos = STALLED_NANOS << Math.min(Math.max(0, sending - FAN_OUT), 16);
+        long waitNanos = STALLED_NANOS << Math.clamp(sending - FAN_OUT, 0, 16);
         return (relays.isEmpty() && sending < FAN_OUT)
                 || turns.stream().allMatch(turn -> nowNanos - turn.beganNanos() >= waitNanos);
     }

@@ -44,7 +44,7 @@ public final class Arbiter {
 
         /** Whether all earlier events may be deleted once these are recorded. */
         public boolean restates() {
-            return !events.isEmpty() && events.get(0) instanceof CoordinationRestated;
+            return !events.isEmpty() && events.getFirst() instanceof CoordinationRestated;
         }
     }
 

@@ -33,7 +33,7 @@ public final class FailureAnalysis implements EventSink {
         static Root of(Failure failure, String node) {
             Failure root = failure;
             while (!root.causes().isEmpty()) {
-                root = root.causes().get(0);
+                root = root.causes().getFirst();
             }
             return new Root(root.type(), root.message(), placeOf(root), node);
         }
@@ -127,13 +127,13 @@ public final class FailureAnalysis implements EventSink {
     }
 
     private FailureReport.Cause cause(List<Integer> tasks) {
-        Root first = root(tasks.get(0));
+        Root first = root(tasks.getFirst());
         Map<String, Integer> nodes = new TreeMap<>();
         tasks.forEach(task -> nodes.merge(root(task).node(), 1, Integer::sum));
         nodes.remove("");
         return new FailureReport.Cause(
                 tasks.size(),
-                operation(tasks.get(0)),
+                operation(tasks.getFirst()),
                 first.type(),
                 Redaction.text(first.message()),
                 first.place(),

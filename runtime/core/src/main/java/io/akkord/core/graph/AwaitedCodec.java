@@ -56,7 +56,8 @@ public final class AwaitedCodec {
         if (literals.length == 0) {
             throw new IllegalArgumentException("a task waits, and does not say for what");
         }
-        PackedReader in = new PackedReader(LiteralBlock.decode(literals).get(0).value());
+        PackedReader in =
+                new PackedReader(LiteralBlock.decode(literals).getFirst().value());
         int tag = in.oneByte();
         return switch (tag) {
             case DELAY -> new Awaited.Delay(Duration.ofMillis(in.unsigned()));

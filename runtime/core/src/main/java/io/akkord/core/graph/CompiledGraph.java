@@ -206,7 +206,7 @@ public final class CompiledGraph {
 
     /** From now on the graph runs with the sent code that has this hash. */
     public void replaceCode(String hash) {
-        OperationSpec first = operationTable.get(0);
+        OperationSpec first = operationTable.getFirst();
         operationTable.set(0, first.withProgram(first.program().replacedBy(hash)));
     }
 

@@ -102,7 +102,7 @@ public record GraphSegment(
     /** The first segment of a graph, with the code that was sent for it. */
     public GraphSegment withProgram(ProgramCode program) {
         List<OperationSpec> rows = new ArrayList<>(operationTable);
-        rows.set(0, rows.get(0).withProgram(program));
+        rows.set(0, rows.getFirst().withProgram(program));
         return withOperationTable(List.copyOf(rows));
     }
 
@@ -140,6 +140,6 @@ public record GraphSegment(
     public ProgramCode program() {
         return operationTable.isEmpty()
                 ? ProgramCode.NONE
-                : operationTable.get(0).program();
+                : operationTable.getFirst().program();
     }
 }

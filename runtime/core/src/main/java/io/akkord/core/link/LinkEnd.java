@@ -68,7 +68,7 @@ public final class LinkEnd<O, I> {
         if (local) {
             sender.offer(
                     waiting.size() == 1
-                            ? new Payload.Whole(waiting.get(0))
+                            ? new Payload.Whole(waiting.getFirst())
                             : new Payload.Several(List.copyOf(waiting)));
         } else {
             List<byte[]> encoded = new ArrayList<>(waiting.size());

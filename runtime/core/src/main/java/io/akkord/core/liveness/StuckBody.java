@@ -24,6 +24,6 @@ public record StuckBody(
                 + " and ignores the interrupt of "
                 + (pastDeadline ? "its deadline" : "its cancellation")
                 + ", so its slot was replaced"
-                + (stack.isEmpty() ? "" : "; its thread is at " + stack.get(0));
+                + (stack.isEmpty() ? "" : "; its thread is at " + stack.getFirst());
     }
 }

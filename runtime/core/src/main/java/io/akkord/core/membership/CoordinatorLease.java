@@ -103,7 +103,7 @@ public final class CoordinatorLease {
         if (others.isEmpty()) {
             return List.of(new LeaseStep.Found());
         }
-        String cluster = others.get(0).cluster();
+        String cluster = others.getFirst().cluster();
         LeaseStep.Wait wait =
                 new LeaseStep.Wait(others, others.stream().anyMatch(row -> ages.isRenewedWithin(row, Duration.ZERO)));
         if (!gossip.isMember()) {
@@ -129,7 +129,7 @@ public final class CoordinatorLease {
             keptNanos = sentNanos;
         }
         if (!gossip.isMember()) {
-            return whileJoining(isNew, admitted.get(0).cluster().equals(self.id()));
+            return whileJoining(isNew, admitted.getFirst().cluster().equals(self.id()));
         }
         if (sentNanos - keptNanos > stableNanos) {
             return List.of(

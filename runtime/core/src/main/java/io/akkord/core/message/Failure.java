@@ -85,7 +85,7 @@ public record Failure(String type, String message, List<String> stack, List<Fail
     public String summary() {
         Failure root = this;
         while (!root.causes.isEmpty()) {
-            root = root.causes.get(0);
+            root = root.causes.getFirst();
         }
         String text = toString().contains(root.toString()) ? toString() : this + ", caused by " + root;
         return UnicodeText.abbreviate(text, SUMMARY_CHARS, "…").replaceAll("\\s+", " ");

@@ -64,7 +64,7 @@ final class LocalityPlacement implements Placement {
     /** About half a millisecond of work, so that dear tasks are dealt out one by one. */
     private static int blockLength(int task, Candidates candidates, int candidate) {
         long micros = Math.max(1, candidates.runMicros(task));
-        return (int) Math.max(1, Math.min(LARGEST_BLOCK, BLOCK_MICROS * (long) candidates.slots(candidate) / micros));
+        return Math.clamp(BLOCK_MICROS * (long) candidates.slots(candidate) / micros, 1, LARGEST_BLOCK);
     }
 
     private boolean placeNearInputs(int task, Candidates candidates, Choice choice) {

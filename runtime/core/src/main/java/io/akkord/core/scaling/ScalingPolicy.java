@@ -126,7 +126,7 @@ public final class ScalingPolicy {
         if (going.isEmpty() || going.size() < usable.size() || look.hasOthers()) {
             return going;
         }
-        PoolWorker last = going.get(going.size() - 1);
+        PoolWorker last = going.getLast();
         boolean isFree = last.state().isComing()
                 || (last.resultBytes() == 0 && look.pool().size() == 1);
         return isFree ? going : going.subList(0, going.size() - 1);

@@ -211,12 +211,12 @@ public final class Balancer {
             return false;
         }
         chosen.forEach(stalled::remove);
-        int source = chosen.get(0).source().worker;
+        int source = chosen.getFirst().source().worker;
         requests.put(
                 nextRequest,
                 new Request(
                         offer,
-                        chosen.get(0).source(),
+                        chosen.getFirst().source(),
                         target.worker,
                         chosen.stream().collect(Collectors.toMap(Stall::task, stall -> stall)),
                         nowNanos));
@@ -241,7 +241,7 @@ public final class Balancer {
                 if (!chosen.isEmpty()
                         && (chosen.size() == most
                                 || micros > settings.horizonMicros()
-                                || !stall.source().equals(chosen.get(0).source()))) {
+                                || !stall.source().equals(chosen.getFirst().source()))) {
                     break;
                 }
                 chosen.add(stall);

@@ -140,7 +140,7 @@ final class Choices {
         for (int choice : signals.readersOfConversions(task)) {
             List<Integer> signalled = isOpen(choice) && isRace(choice) ? signals.signalled(choice) : List.of();
             if (signalled.size() > 1) {
-                choose(choice, signalled.get(0));
+                choose(choice, signalled.getFirst());
             }
         }
     }
@@ -148,7 +148,7 @@ final class Choices {
     /** Of signals that have arrived, the oldest wins, whatever the order of the contestants. */
     private int winner(int choice, int finished) {
         List<Integer> signalled = isRace(choice) ? signals.signalled(choice) : List.of();
-        return signalled.contains(finished) ? signalled.get(0) : finished;
+        return signalled.contains(finished) ? signalled.getFirst() : finished;
     }
 
     private void choose(int choice, int input) {

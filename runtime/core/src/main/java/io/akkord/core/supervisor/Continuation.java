@@ -39,12 +39,18 @@ public final class Continuation {
 
     public static boolean hasOneOutput(GraphView state) {
         List<GraphSegment> sent = state.submission().segments();
-        return state.isSealed() && sent.size() == 1 && sent.get(0).outputNames().size() == 1;
+        return state.isSealed()
+                && sent.size() == 1
+                && sent.getFirst().outputNames().size() == 1;
     }
 
     private static boolean isWholeGraph(GraphView state, int task) {
         return hasOneOutput(state)
-                && state.find(state.submission().segments().get(0).outputNames().get(0))
+                && state.find(state.submission()
+                                .segments()
+                                .getFirst()
+                                .outputNames()
+                                .getFirst())
                         .equals(new NamedTask.Known(task))
                 && state.calls().of(task) == CallTable.NONE
                 && state.graph().operation(task).kind() == OperationSpec.Kind.CALL
@@ -52,8 +58,9 @@ public final class Continuation {
     }
 
     private static byte[] tasksIn(byte[] call) {
-        return Growth.fromValue(
-                LiteralBlock.decode(Growth.ofCall(call).literalsOf(0)).get(0).value());
+        return Growth.fromValue(LiteralBlock.decode(Growth.ofCall(call).literalsOf(0))
+                .getFirst()
+                .value());
     }
 
     /** Whether nothing is left to do but to begin the next run. */
@@ -83,6 +90,6 @@ public final class Continuation {
 
     /** The handles of the present run ask for its output by name. */
     private static GraphSegment inPlaceOf(GraphView state, GraphSegment tasks) {
-        return tasks.withOutputNames(state.submission().segments().get(0).outputNames());
+        return tasks.withOutputNames(state.submission().segments().getFirst().outputNames());
     }
 }

@@ -128,7 +128,7 @@ public final class EntityRuns {
                                 .filter(task -> task != NONE)
                                 .toArray(),
                         signals);
-        GraphSegment first = state.submission().segments().get(0);
+        GraphSegment first = state.submission().segments().getFirst();
         GraphSegment tasks = latest.isPresent() && last(task -> state.waits().awaitsSignal(task, STATE)) == NONE
                 ? awaitingState(first)
                 : first;
@@ -142,7 +142,7 @@ public final class EntityRuns {
     /** Turns the tasks of {@link EntityGraph#start}, a wait and {@code accept}, into tasks that wait for the state too. */
     private static GraphSegment awaitingState(GraphSegment start) {
         byte[] call = start.literalsOf(0);
-        LiteralBlock.Entry awaited = LiteralBlock.decode(call).get(0);
+        LiteralBlock.Entry awaited = LiteralBlock.decode(call).getFirst();
         String type = ((Awaited.Signal) AwaitedCodec.decode(call)).type();
         byte[] wait = LiteralBlock.encode(List.of(new LiteralBlock.Entry(
                 awaited.step(),

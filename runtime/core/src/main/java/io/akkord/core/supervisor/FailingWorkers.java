@@ -104,7 +104,7 @@ final class FailingWorkers {
         if (!failed.contains(worker)) {
             return false;
         }
-        boolean wasLast = failed.get(failed.size() - 1) == worker;
+        boolean wasLast = failed.getLast() == worker;
         return alternatives(task).anyMatch(other -> wasLast ? other.worker != worker : !failed.contains(other.worker));
     }
 

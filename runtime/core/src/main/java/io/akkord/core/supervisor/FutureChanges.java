@@ -215,7 +215,7 @@ public final class FutureChanges {
             return;
         }
         List<GraphSegment> sent = state.submission().segments();
-        for (int output : sent.get(sent.size() - 1).outputs()) {
+        for (int output : sent.getLast().outputs()) {
             revive(upstream(vertex(TaskNames.ofNumber(output))
                     .filter(each -> FailureOrigin.of(state, each).isEmpty())));
         }

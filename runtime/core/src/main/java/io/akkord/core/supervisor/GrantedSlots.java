@@ -98,7 +98,7 @@ public final class GrantedSlots {
                 && plan != null
                 && !plan.ledger.hasLimits()
                 && state.calls().isEmpty()) {
-            Want next = claimed.wants().get(0);
+            Want next = claimed.wants().getFirst();
             prefetchedNanos = next.micros() <= LONGEST_PREFETCHED_MICROS ? 1_000 * next.micros() : 0;
             hasManyTasks = next.tasks() > 2 * held;
         }

@@ -81,7 +81,7 @@ final class LostLambdas {
                 + String.join(", ", names.subList(0, Math.min(MOST_LISTED, names.size())))
                 + (names.size() > MOST_LISTED ? " and " + (names.size() - MOST_LISTED) + " more" : "")
                 + ". Name the successor with: akkord resume GRAPH --successor " + id(row) + "="
-                + (names.size() == 1 ? names.get(0) : "CANDIDATE");
+                + (names.size() == 1 ? names.getFirst() : "CANDIDATE");
     }
 
     /** Names a lambda of one build, in all graphs alike. Its generated name alone may belong to another lambda in another build. */
@@ -106,7 +106,7 @@ final class LostLambdas {
         List<List<LambdaCandidate>> reports = reports(row);
         Map<String, Long> byName = new LinkedHashMap<>();
         if (reports.size() == 1) {
-            reports.get(0).stream()
+            reports.getFirst().stream()
                     .distinct()
                     .collect(Collectors.groupingBy(LambdaCandidate::source, LinkedHashMap::new, Collectors.toList()))
                     .forEach((source, onLine) -> {

@@ -78,7 +78,7 @@ public record NextRun(GraphSegment tasks, WaitTable signals, ExposedValues expos
             GraphState trial = new GraphState();
             trial.apply(new GraphEvent.GraphPart(0, 0, encoded));
             trial.apply(new GraphEvent.GraphSubmitted(1, 0, GraphOptions.DEFAULT, false, 0, 0));
-            return trial.view().submission().segments().get(0).outputs().length == 1 && trial.taskCount() > 0
+            return trial.view().submission().segments().getFirst().outputs().length == 1 && trial.taskCount() > 0
                     ? Optional.empty()
                     : Optional.of("the next run must have exactly one output");
         } catch (IllegalArgumentException malformed) {

@@ -25,7 +25,7 @@ final class RecomputationPauses {
             byTask.put(task, new Pause(pause.nanos(), OptionalLong.of(since)));
             return false;
         }
-        long next = Math.min(Math.max(FIRST_NANOS, 2 * pause.nanos()), LONGEST_NANOS);
+        long next = Math.clamp(2 * pause.nanos(), FIRST_NANOS, LONGEST_NANOS);
         byTask.put(task, new Pause(next, OptionalLong.empty()));
         return true;
     }

@@ -56,7 +56,7 @@ public final class ResultQueries {
     public List<String> outputNames() {
         List<GraphSegment> sent = state.submission().segments();
         return sent.size() == 1
-                ? sent.get(0).outputNames()
+                ? sent.getFirst().outputNames()
                 : sent.stream().flatMap(each -> each.outputNames().stream()).toList();
     }
 

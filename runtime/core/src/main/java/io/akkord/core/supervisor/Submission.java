@@ -53,7 +53,7 @@ final class Submission {
     /** The first part again, because what had arrived was refused, or with another content: the parts begin anew. */
     private boolean isRestart(int index, byte[] bytes) {
         return index == 0
-                && (refused || !Arrays.equals(bytes, state.submission().parts().get(0)));
+                && (refused || !Arrays.equals(bytes, state.submission().parts().getFirst()));
     }
 
     private boolean isKnown(long sequence) {

@@ -44,7 +44,7 @@ public record SubmissionHash(long byNames, long byInstructions) {
         Inheritance earlier = state.inheritance();
         return earlier.hasEarlierRuns()
                 ? new SubmissionHash(earlier.first().byNames(), earlier.first().byInstructions())
-                : of(state.submission().segments().get(0));
+                : of(state.submission().segments().getFirst());
     }
 
     /** Whether a segment asks for the work of this hash, whichever release has computed it. */

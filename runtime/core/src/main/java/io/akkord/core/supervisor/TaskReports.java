@@ -169,7 +169,7 @@ final class TaskReports {
     private void enter(Completion first) {
         stack.add(first);
         while (!stack.isEmpty()) {
-            Completion next = stack.remove(stack.size() - 1);
+            Completion next = stack.removeLast();
             int task = next.task();
             if (isGivenUp(next) || (state.grows(task) && isRefused(next))) {
                 continue;

@@ -58,7 +58,7 @@ final class ReturnedTasks {
         IntList attempts = new IntList();
         rows.forEach(row -> takeOut(row, tasks, attempts));
         if (request.withWaiting() && !rows.isEmpty()) {
-            takeOut(graph, row -> canFollow(row, rows.get(0).options()), tasks, attempts);
+            takeOut(graph, row -> canFollow(row, rows.getFirst().options()), tasks, attempts);
         }
         port.toSupervisor(graph.id, new ToSupervisor.Yielded(request.request(), tasks.toArray(), attempts.toArray()));
     }

@@ -82,7 +82,7 @@ final class ValueFlow {
             Step step = steps.at(position);
             if (step instanceof Step.Jump jump) {
                 position = Steps.positionOf(jump.target());
-            } else if (step instanceof Step.Switch choice && frame.get(frame.size() - 1) instanceof Integer key) {
+            } else if (step instanceof Step.Switch choice && frame.getLast() instanceof Integer key) {
                 // javac translates a switch over strings into two switches, of which the first sets a constant.
                 pop(frame, 1);
                 position = Steps.positionOf(choice.cases().getOrDefault(key.toString(), choice.otherwise()));
@@ -124,7 +124,7 @@ final class ValueFlow {
             return nodes.size() - 1;
         }
         List<List<Object>> arrivals = nodes.get(known).arrivals();
-        List<Object> first = arrivals.get(0);
+        List<Object> first = arrivals.getFirst();
         if (first.size() != frame.size()) {
             throw new UnusualCodeException();
         }
@@ -142,7 +142,7 @@ final class ValueFlow {
     private void execute(int number) {
         Node node = nodes.get(number);
         Step step = node.step();
-        List<Object> frame = new ArrayList<>(node.arrivals().get(0));
+        List<Object> frame = new ArrayList<>(node.arrivals().getFirst());
         merged.getOrDefault(node.position(), new BitSet()).stream()
                 .forEach(word -> frame.set(word, new Merge(number, word)));
         node.operands().addAll(pop(frame, step.pops()));

@@ -128,7 +128,7 @@ final class OpenTasks {
         ExchangeIndex.Reads reads = graph.exchanges().reads(task);
         for (int position = 0; position < reads.tasks().length; position++) {
             List<Integer> read = List.of(reads.tasks()[position], reads.parts()[position]);
-            if (state.tasks().isDurable(read.get(0)) && !decoded.contains(read)) {
+            if (state.tasks().isDurable(read.getFirst()) && !decoded.contains(read)) {
                 stored.input(reads, position, bodies.code().codec());
                 decoded.add(read);
             }

@@ -119,7 +119,7 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
     CompletionStage<GraphId> trigger(String by) {
         long request = gateway.runtime().unique();
         return requestRuns(client -> new GraphCommand.TriggerRun(request, by, client))
-                .thenApply(runs -> runs.get(0));
+                .thenApply(runs -> runs.getFirst());
     }
 
     CompletionStage<List<GraphId>> backfill(Instant from, Instant to, String by) {

@@ -55,7 +55,7 @@ public final class GraphSearch {
         return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
                 .thenCompose(all -> {
                     asked.forEach(each -> each.join().filter(filter::accepts).ifPresent(found::add));
-                    return behind(ids.get(ids.size() - 1));
+                    return behind(ids.getLast());
                 });
     }
 

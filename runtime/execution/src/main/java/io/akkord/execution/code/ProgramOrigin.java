@@ -59,7 +59,7 @@ public record ProgramOrigin(ClassLoader loader, Set<String> fromSource) {
     public static ProgramOrigin of(Collection<Class<?>> operations, List<Class<?>> callers) throws IOException {
         List<Class<?>> all = new ArrayList<>(operations);
         all.addAll(callers);
-        Class<?> lowest = all.get(0);
+        Class<?> lowest = all.getFirst();
         for (Class<?> type : all) {
             if (sees(type, lowest)) {
                 lowest = type;

@@ -19,7 +19,7 @@ public interface ClientScheduler {
     default <T> T get(Supplier<T> action) {
         List<T> result = new ArrayList<>(1);
         locked(() -> result.add(action.get()));
-        return result.get(0);
+        return result.getFirst();
     }
 
     /** Runs an action in the background. Such actions run one at a time. */

@@ -66,14 +66,14 @@ final class DirectTask {
     @Nullable
     Object read(int part) {
         if (hasGrown) {
-            return inputs.get(0).read(part);
+            return inputs.getFirst().read(part);
         }
         DirectResults.Kept value = switch (task.kind()) {
             case LITERAL ->
                 DirectResults.plain(task.literalValue()
                         .filter(held -> held != Declaration.Argument.NULL)
                         .orElse(null));
-            case PART -> DirectResults.plain(inputs.get(0).read(selectedPart()));
+            case PART -> DirectResults.plain(inputs.getFirst().read(selectedPart()));
             case GATHER -> DirectResults.plain(Collections.unmodifiableList(arguments()));
             default -> Objects.requireNonNull(result);
         };
@@ -87,8 +87,9 @@ final class DirectTask {
     private List<@Nullable Object> arguments() {
         List<@Nullable Object> values = new ArrayList<>();
         for (DirectTask input : inputs) {
-            if (input.task.kind() == Task.Kind.PART && input.inputs.get(0).task.inputs() instanceof ExchangeProducers) {
-                input.inputs.get(0).inputs.forEach(producer -> values.add(producer.read(input.selectedPart())));
+            if (input.task.kind() == Task.Kind.PART
+                    && input.inputs.getFirst().task.inputs() instanceof ExchangeProducers) {
+                input.inputs.getFirst().inputs.forEach(producer -> values.add(producer.read(input.selectedPart())));
             } else {
                 values.add(input.read(PartColumn.WHOLE));
             }
@@ -121,12 +122,12 @@ final class DirectTask {
             return apply(
                     operation,
                     arguments,
-                    parts.stream().map(part -> part.inputs().get(0)).toList());
+                    parts.stream().map(part -> part.inputs().getFirst()).toList());
         }
         if (task.kind() != Task.Kind.FOLD) {
             return apply(operation, arguments.toArray());
         }
-        Object folded = arguments.get(0);
+        Object folded = arguments.getFirst();
         for (Object next : arguments.subList(1, arguments.size())) {
             folded = apply(operation, folded, next);
         }

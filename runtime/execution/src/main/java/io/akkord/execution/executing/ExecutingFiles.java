@@ -136,7 +136,7 @@ public final class ExecutingFiles {
 
     private static String graph(ByteBuffer bytes, int place) {
         int at = ExecutingLayout.graphAt(place);
-        int length = Math.max(0, Math.min(bytes.getInt(at), ExecutingLayout.LONGEST_GRAPH));
+        int length = Math.clamp(bytes.getInt(at), 0, ExecutingLayout.LONGEST_GRAPH);
         byte[] id = new byte[length];
         bytes.get(at + Integer.BYTES, id);
         return new String(id, StandardCharsets.UTF_8);

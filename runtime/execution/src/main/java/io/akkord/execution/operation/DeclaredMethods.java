@@ -83,7 +83,9 @@ public final class DeclaredMethods {
                             + method.getDeclaringClass().getName() + ", and this node has "
                             + (names.isEmpty() ? "none" : names));
         }
-        return new PackedWriter().bytes(InstanceReferences.encode(names.get(0))).toBytes();
+        return new PackedWriter()
+                .bytes(InstanceReferences.encode(names.getFirst()))
+                .toBytes();
     }
 
     private Method methodOf(OperationSpec declared) {
@@ -103,7 +105,7 @@ public final class DeclaredMethods {
                 .filter(method -> method.getParameterCount() == parameters)
                 .toList();
         if (fitting.size() == 1) {
-            return fitting.get(0);
+            return fitting.getFirst();
         }
         throw new OperationMissingException(
                 named.isEmpty()

@@ -48,7 +48,7 @@ enum OperationShape {
             throw new OperationRefusedException(shown + " implements several of the interfaces " + all
                     + ", which is ambiguous; implement only one");
         }
-        return all.get(0);
+        return all.getFirst();
     }
 
     static OperationShape of(String descriptor) {

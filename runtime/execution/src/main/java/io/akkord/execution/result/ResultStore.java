@@ -187,7 +187,7 @@ public final class ResultStore implements AutoCloseable {
     /** As {@link #putEncoded}, of a result that is too large for an array and goes straight to disk. */
     public void putSpilled(String graph, int task, EncodedValue encoded) throws IOException {
         spiller.requireDisk(encoded.size());
-        SpillFile file = spiller.writeFiles(List.of(encoded.content())).get(0);
+        SpillFile file = spiller.writeFiles(List.of(encoded.content())).getFirst();
         keep(graph, task, HeldResult.ofFile(spiller, graph, file));
     }
 

@@ -87,7 +87,7 @@ public final class StoredParts {
                 .flatMap(copy -> read(copy, codec, shares))
                 .or(() -> Optional.ofNullable(whole)
                         .flatMap(held -> cut(graph, task, held, new int[] {part}))
-                        .map(only -> new Stored(only.get(0).decode(codec))));
+                        .map(only -> new Stored(only.getFirst().decode(codec))));
     }
 
     private static Optional<Stored> read(HeldResult copy, ValueCodec codec, boolean shares) {

@@ -65,7 +65,7 @@ record StreamedResult(HeldResult held, ValueCodec codec) {
                 .flatMap(file -> part == PartColumn.WHOLE
                         ? file.source()
                         : file.readParts(new int[] {part})
-                                .map(only -> only.get(0))
+                                .map(only -> only.getFirst())
                                 .or(() -> file.source().map(whole -> EncodedParts.absent(part, whole))));
     }
 }

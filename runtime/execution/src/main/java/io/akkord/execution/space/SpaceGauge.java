@@ -45,7 +45,7 @@ public final class SpaceGauge implements FreeSpace {
     /** The least free space of the disks on which the directories are, or will be. */
     public static SpaceGauge of(List<Path> directories, SpaceLimits limits) {
         List<File> files = directories.stream().map(SpaceGauge::existing).toList();
-        return new SpaceGauge(() -> leastFree(files), String.valueOf(directories.get(0)), limits);
+        return new SpaceGauge(() -> leastFree(files), String.valueOf(directories.getFirst()), limits);
     }
 
     /** A gauge that always shows enough. */

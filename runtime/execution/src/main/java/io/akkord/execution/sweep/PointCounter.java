@@ -65,7 +65,7 @@ final class PointCounter implements ClusterListener {
         this.story = story;
         this.onProgress = onProgress;
         this.injections = new ArrayDeque<>(which.injections());
-        this.lastWorker = cluster.workerNames().get(0);
+        this.lastWorker = cluster.workerNames().getFirst();
     }
 
     List<Point> points() {

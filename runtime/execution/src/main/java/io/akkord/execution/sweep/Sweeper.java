@@ -49,7 +49,7 @@ public final class Sweeper {
         SweepRun.Expectation expected = SweepRun.Expectation.from(first);
         pool.runAll(singles.stream().map(plain::and).toList(), expected, (which, result) -> {
             count(result);
-            SweepCase.Injection single = which.injections().get(0);
+            SweepCase.Injection single = which.injections().getFirst();
             List<SweepCase.Injection> later = injections(result.points(), single.point(), disturbances);
             if (result.violation().isEmpty() && !later.isEmpty()) {
                 pairs.add(which.and(later.get(random.nextInt(later.size()))));

@@ -71,7 +71,7 @@ final class ChoiceBodies {
         @Override
         public @Nullable Object run(byte[] literals, @Nullable Object[] inputs) throws Throwable {
             if (inputs.length == 0) {
-                throw failure(LiteralBlock.decode(literals).get(0), codec);
+                throw failure(LiteralBlock.decode(literals).getFirst(), codec);
             }
             return inputs[0];
         }

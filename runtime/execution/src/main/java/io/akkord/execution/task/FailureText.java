@@ -53,7 +53,7 @@ final class FailureText {
                             ? part.with(Failure.Note.SUPERCLASSES, superclasses)
                             : part);
         }
-        Failure whole = parts.get(parts.size() - 1);
+        Failure whole = parts.getLast();
         for (int i = parts.size() - 2; i >= 0; i--) {
             Failure part = parts.get(i);
             whole = new Failure(part.type(), part.message(), part.stack(), List.of(whole));
@@ -91,8 +91,8 @@ final class FailureText {
 
     /** The text is ASCII, so three of its characters take the room of one. */
     private String fieldsOf(Throwable thrown, ValueCodec values, int room) {
-        String fields = ExceptionFields.write(
-                thrown, values, Math.max(LEAST_FIELD_BYTES, Math.min(MOST_FIELD_BYTES, 2 * room)));
+        String fields =
+                ExceptionFields.write(thrown, values, Math.clamp(2L * room, LEAST_FIELD_BYTES, MOST_FIELD_BYTES));
         left -= Math.min(left, fields.length() / 3);
         return fields;
     }

@@ -80,7 +80,7 @@ public final class Failures {
     private static Throwable toThrowable(Failure failure, ValueCodec codec, int causesLeft) {
         List<Failure> causes = failure.causes();
         Throwable cause =
-                causes.isEmpty() || causesLeft == 0 ? null : toThrowable(causes.get(0), codec, causesLeft - 1);
+                causes.isEmpty() || causesLeft == 0 ? null : toThrowable(causes.getFirst(), codec, causesLeft - 1);
         Throwable made = ThrowableMaker.make(failure, cause, codec);
         made.setStackTrace(failure.frames().stream().map(FailureText::frame).toArray(StackTraceElement[]::new));
         return made;

@@ -90,7 +90,7 @@ final class ServedConnection {
     private boolean answer(Wire.Head head, DataInputStream in, DataOutputStream out) throws IOException {
         List<Wire.Request> requests = Wire.readRequests(head, in);
         return head.kind() == Wire.RELAYABLE
-                ? answerRelayable(requests.get(0), in, out)
+                ? answerRelayable(requests.getFirst(), in, out)
                 : send(head.kind(), requests, out);
     }
 

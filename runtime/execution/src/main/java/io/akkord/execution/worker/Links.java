@@ -81,7 +81,7 @@ public final class Links {
         if (worker.links() != this) {
             return;
         }
-        LocalSupervisorFrame first = frames.get(0);
+        LocalSupervisorFrame first = frames.getFirst();
         if (areRowsLost && supervisors.isNew(first)) {
             core.discard(first.graph());
             LOG.warn(

@@ -48,7 +48,7 @@ public record ResultEncoder(Worker worker, Runnable beforeStoring, Runnable befo
         }
 
         private static int micros(long nanos) {
-            return (int) Math.min(Integer.MAX_VALUE, Math.max(0, nanos / 1000));
+            return Math.clamp(nanos / 1000, 0, Integer.MAX_VALUE);
         }
 
         static Encoded inline(ResultSnapshot value, byte[] bytes) {

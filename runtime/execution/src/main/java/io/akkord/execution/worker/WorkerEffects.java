@@ -75,7 +75,7 @@ public abstract class WorkerEffects implements WorkerPort, GatedTasks.Host {
             // The first row, which decides on the graph's classes, is still to come.
             return new long[0];
         }
-        return worker.openBodies(graph, operations.get(0).program()).define(first, operations);
+        return worker.openBodies(graph, operations.getFirst().program()).define(first, operations);
     }
 
     @Override

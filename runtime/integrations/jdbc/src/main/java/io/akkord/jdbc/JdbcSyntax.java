@@ -29,7 +29,7 @@ final class JdbcSyntax {
         if (statements.size() != 1) {
             throw new SQLException("the text has " + statements.size() + " statements; execute one at a time", "42000");
         }
-        String sql = statements.get(0);
+        String sql = statements.getFirst();
         if (!SqlScript.placeholders(sql).isEmpty()) {
             throw new SQLException("in JDBC, write ? for a value instead of a number in braces", "42000");
         }

@@ -44,7 +44,7 @@ final class SpringTransaction implements ApplicationTransaction {
                     "the Outbox needs the connection of one JDBC or JPA transaction, but this thread has "
                             + holders.size() + "; pass the right connection to Session.inTransaction");
         }
-        return holders.get(0).getConnection();
+        return holders.getFirst().getConnection();
     }
 
     /**

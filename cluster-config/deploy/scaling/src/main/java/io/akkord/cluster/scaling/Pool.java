@@ -23,6 +23,6 @@ public record Pool(String name, List<HostPort> coordinators, Config config, Scal
 
     /** Tells it from the pools of other clusters on the same platform, whose workers would look as if they never joined. */
     public String id() {
-        return name + "-" + coordinators.get(0).toString().replaceAll("[^A-Za-z0-9.]+", "-");
+        return name + "-" + coordinators.getFirst().toString().replaceAll("[^A-Za-z0-9.]+", "-");
     }
 }

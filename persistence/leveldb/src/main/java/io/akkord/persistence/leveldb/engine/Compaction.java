@@ -62,12 +62,12 @@ record Compaction(List<Table> upper, List<Table> lower) {
                 .sorted(Arrays::compareUnsigned)
                 .toList();
         return level.stream()
-                .filter(table -> table.overlaps(ends.get(0), ends.get(ends.size() - 1)))
+                .filter(table -> table.overlaps(ends.getFirst(), ends.getLast()))
                 .toList();
     }
 
     int targetLevel() {
-        return upper.get(0).level() + 1;
+        return upper.getFirst().level() + 1;
     }
 
     List<Table> inputs() {

@@ -44,12 +44,12 @@ final class Contents {
 
     /** No full table may be waiting. */
     synchronized void begin(MemoryTable next) {
-        inMemory = List.of(next, inMemory.get(0));
+        inMemory = List.of(next, inMemory.getFirst());
     }
 
     /** @param withFullOne tables that have what the full table in memory has */
     synchronized void flushed(Levels withFullOne) {
-        inMemory = List.of(inMemory.get(0));
+        inMemory = List.of(inMemory.getFirst());
         levels = withFullOne;
     }
 

@@ -44,7 +44,7 @@ final class Directory {
         }
         Manifest manifest = Manifest.of(path);
         if (!manifest.damages().isEmpty()) {
-            throw new Corruption(manifest.damages().get(0));
+            throw new Corruption(manifest.damages().getFirst());
         }
         long highest = names.stream().mapToLong(FileNames::number).max().orElse(0);
         nextNumber.set(Math.max(manifest.nextFile(), highest + 1));

@@ -26,7 +26,7 @@ final class Levels {
                 .mapToObj(level ->
                         all.stream().filter(table -> table.level() == level).toList())
                 .toList();
-        levels.get(0).stream()
+        levels.getFirst().stream()
                 .sorted(Comparator.comparingLong(Table::number).reversed())
                 .forEach(table -> runs.add(List.of(table)));
         levels.stream().skip(1).filter(level -> !level.isEmpty()).forEach(runs::add);
@@ -58,7 +58,7 @@ final class Levels {
         KeyVersion newest = new KeyVersion(key, Long.MAX_VALUE, key);
         for (int below = level + 1; below < levels.size(); below++) {
             List<Table> rest = from(newest, levels.get(below), Table::largest);
-            if (!rest.isEmpty() && rest.get(0).overlaps(key, key)) {
+            if (!rest.isEmpty() && rest.getFirst().overlaps(key, key)) {
                 return true;
             }
         }

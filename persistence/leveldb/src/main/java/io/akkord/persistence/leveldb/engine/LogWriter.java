@@ -54,7 +54,7 @@ final class LogWriter implements Closeable {
         if (isDurable) {
             sync();
         }
-        versions.forEach(contents.inMemory().get(0)::add);
+        versions.forEach(contents.inMemory().getFirst()::add);
         contents.publish(last + versions.size());
         isSound = true;
     }
@@ -63,7 +63,7 @@ final class LogWriter implements Closeable {
     synchronized void makeRoom() throws IOException {
         contents.requireOpen();
         boolean wasSound = isSound;
-        if (wasSound && Math.max(length, contents.inMemory().get(0).bytes()) < memoryBytes) {
+        if (wasSound && Math.max(length, contents.inMemory().getFirst().bytes()) < memoryBytes) {
             return;
         }
         maintenance.flush();

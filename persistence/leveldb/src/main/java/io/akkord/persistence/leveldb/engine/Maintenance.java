@@ -102,7 +102,7 @@ final class Maintenance implements Closeable {
     private void compact(Compaction compaction, Levels before) throws IOException {
         Levels levels = before.replacing(compaction.inputs(), outputs(compaction, before));
         List<MemoryTable> inMemory = contents.inMemory();
-        long firstLog = inMemory.get(inMemory.size() - 1).log();
+        long firstLog = inMemory.getLast().log();
         String manifest = directory.commit(levels.all(), firstLog, contents.lastSequence());
         contents.compacted(levels);
         deleteObsolete(manifest, firstLog);
@@ -111,7 +111,7 @@ final class Maintenance implements Closeable {
     private List<Table> outputs(Compaction compaction, Levels levels) throws IOException {
         int level = compaction.targetLevel();
         if (compaction.isMove(levels)) {
-            return List.of(compaction.upper().get(0).atLevel(level));
+            return List.of(compaction.upper().getFirst().atLevel(level));
         }
         Cursor merged = compaction.merged(levels, reader);
         return new TableWriter(directory, level, tableBytes, levels.level(level + 1)).write(() -> {

@@ -37,7 +37,7 @@ final class Recovery {
     private static List<KeyVersion> versions(Directory directory, String name, boolean isParanoid) throws IOException {
         LogFile log = LogFile.read(directory.path().resolve(name));
         if (isParanoid && !log.damages().isEmpty()) {
-            throw new Corruption(log.damages().get(0));
+            throw new Corruption(log.damages().getFirst());
         }
         List<KeyVersion> versions = new ArrayList<>();
         for (LogFile.Entry entry : log.entries()) {

@@ -36,7 +36,7 @@ final class View implements Snapshot {
         List<Cursor> sources = inMemory(first);
         for (List<Table> run : levels.runs()) {
             List<Table> rest = Levels.from(first, run, Table::largest);
-            if (!rest.isEmpty() && rest.get(0).overlaps(key, key)) {
+            if (!rest.isEmpty() && rest.getFirst().overlaps(key, key)) {
                 sources.add(reader.from(first, rest.subList(0, 1), fillsCache));
             }
         }

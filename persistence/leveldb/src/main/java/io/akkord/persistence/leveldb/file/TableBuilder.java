@@ -46,13 +46,13 @@ public final class TableBuilder {
         endBlock();
         Block metadata = write(List.of(), 1);
         out.write(Footer.encode(metadata, write(index, 1)));
-        KeyVersion largest = index.get(index.size() - 1).withValue(KeyVersion.NOTHING);
+        KeyVersion largest = index.getLast().withValue(KeyVersion.NOTHING);
         return new Table(level, number, written + Footer.SIZE, smallest, largest);
     }
 
     private void endBlock() throws IOException {
         Block block = write(pending, RESTART_INTERVAL);
-        index.add(pending.get(pending.size() - 1).withValue(block.toBytes()));
+        index.add(pending.getLast().withValue(block.toBytes()));
         pending.clear();
         pendingBytes = 0;
     }

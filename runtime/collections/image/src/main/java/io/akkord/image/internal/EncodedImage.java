@@ -83,9 +83,10 @@ public final class EncodedImage {
 
     /** Decodes the image and applies steps to it, with all its bits. If the first step shrinks a large JPEG, less is decoded. */
     public <T> T decode(List<ImageStep> steps, Function<Picture, T> end) {
-        int reduction = pixels() > LARGE_PIXELS && !steps.isEmpty() && steps.get(0) instanceof ImageStep.Resize resize
-                ? reductionFor(resize.width(), resize.height())
-                : 1;
+        int reduction =
+                pixels() > LARGE_PIXELS && !steps.isEmpty() && steps.getFirst() instanceof ImageStep.Resize resize
+                        ? reductionFor(resize.width(), resize.height())
+                        : 1;
         return decode(true, reduction, steps, end);
     }
 

@@ -73,9 +73,7 @@ public record Dataset(
 
     /** Returns the layout of the rows after all transforms. */
     public Layout layout() {
-        return transforms.isEmpty()
-                ? stored
-                : transforms.get(transforms.size() - 1).layout();
+        return transforms.isEmpty() ? stored : transforms.getLast().layout();
     }
 
     /** Returns the number of rows without reading them. */
@@ -142,7 +140,7 @@ public record Dataset(
     }
 
     private static Task<Examples> joined(List<Task<Examples>> all) {
-        return all.size() == 1 ? all.get(0) : Task.gather(all).map(Examples::joined);
+        return all.size() == 1 ? all.getFirst() : Task.gather(all).map(Examples::joined);
     }
 
     /**

@@ -108,11 +108,11 @@ public record Examples(Rows rows, List<String> classes, double[] labels, double[
     /** Concatenates a nonempty list of examples from the same dataset. */
     public static Examples joined(List<Examples> pieces) {
         if (pieces.size() == 1) {
-            return pieces.get(0);
+            return pieces.getFirst();
         }
         return new Examples(
                 Rows.joined(pieces.stream().map(Examples::rows).toList()),
-                pieces.get(0).classes,
+                pieces.getFirst().classes,
                 joined(pieces, Examples::labels),
                 joined(pieces, Examples::weights));
     }

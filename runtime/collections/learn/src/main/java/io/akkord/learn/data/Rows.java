@@ -224,7 +224,7 @@ public record Rows(
 
     /** Concatenates a nonempty list of batches. The result is sparse if any batch is sparse. */
     public static Rows joined(List<Rows> pieces) {
-        Rows first = pieces.get(0);
+        Rows first = pieces.getFirst();
         long count = pieces.stream().mapToLong(Rows::count).sum();
 
         List<List<String>> words = IntStream.range(0, first.texts.size())

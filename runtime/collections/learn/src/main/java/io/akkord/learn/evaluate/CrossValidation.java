@@ -164,6 +164,6 @@ public record CrossValidation(List<Evaluation> folds) {
     public String toString() {
         return String.format(Locale.ROOT, "%-17s  %d", "folds", folds.size())
                 + Report.metrics(
-                        folds.get(0), score -> Metric.text(meanOf(score)) + " +- " + Metric.text(spreadOf(score)));
+                        folds.getFirst(), score -> Metric.text(meanOf(score)) + " +- " + Metric.text(spreadOf(score)));
     }
 }

@@ -114,7 +114,7 @@ public record Curve(String label, double loss, Histogram histogram) {
     private double best(String wanted, ToDoubleFunction<Point> merit) {
         List<Point> points = points();
         // Rounding may leave the recall of all rows just below 1.
-        double full = points.get(points.size() - 1).recall;
+        double full = points.getLast().recall;
         double[] merits = points.stream()
                 .map(each -> new Point(each.falsePositiveRate, each.recall / full, each.precision))
                 .mapToDouble(merit)

@@ -80,7 +80,7 @@ final class CurvePicture {
     private void draw(int curve, Stream<String> pixels) {
         List<String> path = new ArrayList<>();
         pixels.forEachOrdered(pixel -> {
-            if (path.isEmpty() || !path.get(path.size() - 1).equals(pixel)) {
+            if (path.isEmpty() || !path.getLast().equals(pixel)) {
                 path.add(pixel);
             }
         });

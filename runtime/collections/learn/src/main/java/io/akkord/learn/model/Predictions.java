@@ -37,10 +37,10 @@ public record Predictions(Target target, double[] values, double[] probabilities
     /** Concatenates a nonempty list of prediction batches. */
     public static Predictions joined(List<Predictions> pieces) {
         if (pieces.size() == 1) {
-            return pieces.get(0);
+            return pieces.getFirst();
         }
         return new Predictions(
-                pieces.get(0).target,
+                pieces.getFirst().target,
                 pieces.stream()
                         .flatMapToDouble(piece -> Arrays.stream(piece.values))
                         .toArray(),

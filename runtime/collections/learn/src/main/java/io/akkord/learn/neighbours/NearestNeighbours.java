@@ -56,7 +56,7 @@ public record NearestNeighbours(int neighbours, boolean isByDistance) implements
                 NearestNeighbours::keep,
                 Task.literal(this),
                 Task.literal(data),
-                data.sparseShards(1, 0).get(0));
+                data.sparseShards(1, 0).getFirst());
     }
 
     void requireEnough(long rows) {

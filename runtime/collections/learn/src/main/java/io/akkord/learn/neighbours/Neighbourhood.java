@@ -84,7 +84,7 @@ public record Neighbourhood(Layout layout, Target target, NearestNeighbours sett
         double[] sums = new double[target.hasClasses() ? target.classes().size() : 1];
         double total = 0;
         for (Neighbour neighbour : nearest) {
-            double say = known.weight(neighbour.row) * closeness(neighbour, nearest.get(0));
+            double say = known.weight(neighbour.row) * closeness(neighbour, nearest.getFirst());
             sums[DataAccess.INSTANCE.stratum(known, neighbour.row)] +=
                     target.hasClasses() ? say : say * known.labels()[neighbour.row];
             total += say;

@@ -20,7 +20,7 @@ public record Steps(List<Preparation> all) {
      * saved with its steps.
      */
     public Learner then(Learner learner) {
-        return all.isEmpty() ? learner : new PreparedLearner(all.get(0), rest().then(learner));
+        return all.isEmpty() ? learner : new PreparedLearner(all.getFirst(), rest().then(learner));
     }
 
     private Steps rest() {

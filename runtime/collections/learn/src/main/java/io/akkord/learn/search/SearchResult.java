@@ -25,7 +25,7 @@ public record SearchResult(List<Trial> trials, Candidate winner, Model model) {
      * separate test rows.
      */
     public Trial best() {
-        return trials.get(0);
+        return trials.getFirst();
     }
 
     /** Returns the failed trials, each of which includes its reason. */

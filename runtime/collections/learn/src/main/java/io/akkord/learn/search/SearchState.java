@@ -36,7 +36,7 @@ record SearchState(Round round, List<Integer> waiting, List<Trial> trials, boole
         Task<Dataset> rows = Task.literal(data);
         if (waiting.isEmpty()) {
             Task<Candidate> winner =
-                    Task.literal(search.candidates().get(ranked().get(0).candidate()));
+                    Task.literal(search.candidates().get(ranked().getFirst().candidate()));
             return Task.combine(SearchState::result, self, winner, Task.flatMap(Candidate::fit, winner, rows));
         }
         Task<Map<Integer, Candidate>> wave = Task.combine(SearchState::wave, self, all);
@@ -73,9 +73,9 @@ record SearchState(Round round, List<Integer> waiting, List<Trial> trials, boole
         List<Trial> entrants = ranked().stream()
                 .filter(trial -> trial.round() == round.number())
                 .toList();
-        entrants.get(0).failure().ifPresent(reason -> {
+        entrants.getFirst().failure().ifPresent(reason -> {
             throw new LearnException("all " + entrants.size() + " candidates of round " + round.number()
-                    + " failed; the first, " + entrants.get(0).title() + ": " + reason);
+                    + " failed; the first, " + entrants.getFirst().title() + ": " + reason);
         });
         if (round.number() == round.last()) {
             return this;

@@ -112,7 +112,7 @@ public record LinearSvm(double cost, double epsilon, long pileBytes, long seed, 
      * can call it.
      */
     public static Model mean(Dataset data, List<double[]> planes) {
-        double[] mean = new double[planes.get(0).length];
+        double[] mean = new double[planes.getFirst().length];
         Arrays.setAll(mean, at -> planes.stream().mapToDouble(each -> each[at]).sum() / planes.size());
         int coefficients = mean.length - Logits.outputs(data.target().classes().size());
         return new LinearModel(

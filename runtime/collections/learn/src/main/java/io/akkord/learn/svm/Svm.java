@@ -224,7 +224,7 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
         return Task.combine(
                 Calibration::margins,
                 cascade(Task.literal(solver), training),
-                test.sparseShards(1, seed).get(0));
+                test.sparseShards(1, seed).getFirst());
     }
 
     private List<Split> folds(Dataset data) {

@@ -24,11 +24,10 @@ record CategoryEncoding(List<String> columns) implements Preparation {
         if (DataAccess.INSTANCE.splitKey(data).isPresent()) {
             return MOST_CATEGORIES;
         }
-        List<Cut> cuts = data.partitions().get(0).cuts();
-        List<Long> rows = cuts.isEmpty() ? data.counts() : cuts.get(0).ranks().total();
-        return (int) Math.max(
-                1000,
-                Math.min(MOST_CATEGORIES, rows.stream().mapToLong(each -> each).sum() / 2));
+        List<Cut> cuts = data.partitions().getFirst().cuts();
+        List<Long> rows =
+                cuts.isEmpty() ? data.counts() : cuts.getFirst().ranks().total();
+        return Math.clamp(rows.stream().mapToLong(each -> each).sum() / 2, 1000, MOST_CATEGORIES);
     }
 
     @Override
@@ -40,7 +39,7 @@ record CategoryEncoding(List<String> columns) implements Preparation {
     /** Returns the columns that hold codes. */
     static List<Integer> columnsOf(Dataset data) {
         List<Transform> steps = data.transforms();
-        int count = !steps.isEmpty() && steps.get(steps.size() - 1) instanceof CategoryCodes codes
+        int count = !steps.isEmpty() && steps.getLast() instanceof CategoryCodes codes
                 ? codes.features().size()
                 : 0;
         int width = data.layout().width();

@@ -167,8 +167,7 @@ public record Forest(
         Growth chosen = growth.unlessGiven(
                 data.target().hasClasses() ? 1 / Math.sqrt(data.layout().width()) : 1);
         if (UNSET_LEAVES.given(growth.leaves(), leaves).isEmpty()) {
-            chosen = chosen.withLeaves(
-                    Math.max(USUAL_LEAVES, Math.min(Growth.MOST_LEAVES, LEAVES_OF_ALL_TREES / trees)));
+            chosen = chosen.withLeaves(Math.clamp(LEAVES_OF_ALL_TREES / trees, USUAL_LEAVES, Growth.MOST_LEAVES));
         }
         ForestPlan plan = ForestPlan.of(data, trees, chosen, seed);
         Task<Integer> shards = plan.footprint()

@@ -152,7 +152,7 @@ public record TreeModel(Layout layout, Target target, boolean isForest, List<Tre
         double[] scores = Rows.allocate(rows.count(), outputs);
         Tree.addUp(trees, rows, scores);
         if (isForest) {
-            int rounds = trees.get(0).shares().isPresent() ? trees.size() : trees.size() / outputs;
+            int rounds = trees.getFirst().shares().isPresent() ? trees.size() : trees.size() / outputs;
             Arrays.setAll(scores, i -> scores[i] / rounds);
         }
         return scores;

@@ -120,7 +120,7 @@ sealed interface BoxLayout {
     record YuNet() implements BoxLayout {
         @Override
         public List<Box> candidates(NetworkOutput output, double threshold) {
-            String label = output.hasClasses() ? output.classes(1).get(0) : "face";
+            String label = output.hasClasses() ? output.classes(1).getFirst() : "face";
             List<Box> boxes = new ArrayList<>();
             for (int stride : new int[] {8, 16, 32}) {
                 int columns = output.inputWidth() / stride;

@@ -36,7 +36,7 @@ public final class Gallery {
      */
     public static Gallery of(List<Processed<float[]>> entries) {
         Require.atLeast("the number of entries in a gallery", entries.size(), 1);
-        int width = embeddingOf(entries.get(0)).length;
+        int width = embeddingOf(entries.getFirst()).length;
         float[] vectors = new float[Math.multiplyExact(entries.size(), width)];
         for (int i = 0; i < entries.size(); i++) {
             System.arraycopy(unit(embeddingOf(entries.get(i)), width), 0, vectors, i * width, width);
@@ -91,7 +91,7 @@ public final class Gallery {
             for (int at = 0; at < width; at++) {
                 sum += query[at] * vectors[entry * width + at];
             }
-            similarities[entry] = Math.max(-1, Math.min(1, sum));
+            similarities[entry] = Math.clamp(sum, -1, 1);
         }
         return LabelDecoder.best(similarities, count).stream()
                 .map(entry -> new Label(names.get(entry), similarities[entry]))

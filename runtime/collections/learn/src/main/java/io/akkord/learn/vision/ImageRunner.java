@@ -55,14 +55,14 @@ final class ImageRunner<T> implements AutoCloseable {
             throw new LearnException("the network takes " + open
                     + "; give all inputs but that of the image a value with OnnxNetwork.withInput");
         }
-        List<Integer> shape = open.get(0).shape();
+        List<Integer> shape = open.getFirst().shape();
         boolean hasBatch = shape.size() > 3;
-        inputName = open.get(0).name();
+        inputName = open.getFirst().name();
         input = ImageInput.of(
                 shape.subList(hasBatch ? 1 : 0, shape.size()),
-                open.get(0).type(),
+                open.getFirst().type(),
                 loaded.pixels().complete(model.preprocessing()));
-        declaredBatch = hasBatch ? shape.get(0) : 0;
+        declaredBatch = hasBatch ? shape.getFirst() : 0;
     }
 
     static <T> ImageRunner<T> of(ImageModel<T> model) {
@@ -77,7 +77,7 @@ final class ImageRunner<T> implements AutoCloseable {
     }
 
     T apply(Image image) {
-        return decoded(List.of(fit(image))).get(0);
+        return decoded(List.of(fit(image))).getFirst();
     }
 
     Stream<Processed<T>> applyAll(Iterator<Image> images) {
@@ -93,7 +93,7 @@ final class ImageRunner<T> implements AutoCloseable {
             ramp.pixels()[at] = (byte) (at * 256L / ramp.pixels().length);
         }
         Placement whole = new Placement(ramp.width(), ramp.height(), 0, 0, ramp.width(), ramp.height());
-        NetworkOutput output = outputs(List.of(new FittedImage(ramp, whole))).get(0);
+        NetworkOutput output = outputs(List.of(new FittedImage(ramp, whole))).getFirst();
         Decoder<?> decoder = model.decoder();
         if (!(decoder instanceof FunctionDecoder<?>) && !(decoder instanceof BoxDecoder boxes && boxes.callsUser())) {
             decode(output);
@@ -106,7 +106,7 @@ final class ImageRunner<T> implements AutoCloseable {
             return Math.max(1, declaredBatch);
         }
         int usual = PIXELS_OF_A_BATCH / (input.pixels().width() * input.pixels().height());
-        return model.batchSize() > 0 ? model.batchSize() : Math.max(1, Math.min(MOST_OF_A_BATCH, usual));
+        return model.batchSize() > 0 ? model.batchSize() : Math.clamp(usual, 1, MOST_OF_A_BATCH);
     }
 
     private FittedImage fit(Image image) {
@@ -158,7 +158,7 @@ final class ImageRunner<T> implements AutoCloseable {
         if (length == 1) {
             return batch;
         }
-        if (batch.shape().isEmpty() || batch.shape().get(0) != length) {
+        if (batch.shape().isEmpty() || batch.shape().getFirst() != length) {
             throw new LearnException("the network gives " + name + ": " + batch + " for " + length
                     + " images, which cannot be divided among them; use withBatchSize(1), or export it for one image");
         }

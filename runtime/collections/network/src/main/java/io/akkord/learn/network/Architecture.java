@@ -21,7 +21,8 @@ record Architecture(List<Placed> layers) {
     record Placed(Layer layer, List<Integer> input, List<Integer> output, List<Parameter> parameters) {
         /** For one row, forwards. */
         double multiplications() {
-            double each = parameters.isEmpty() ? 1 : (double) parameters.get(0).count() / output.get(0);
+            double each =
+                    parameters.isEmpty() ? 1 : (double) parameters.getFirst().count() / output.getFirst();
             return each * size(output);
         }
     }
@@ -44,7 +45,7 @@ record Architecture(List<Placed> layers) {
                     ? "layer " + (placed.size() + 1) + ", " + layer + ","
                     : "the output layer";
             List<Integer> output = outputOf(layer, shape, name);
-            List<Parameter> parameters = parametersOf(layer, shape.get(0), offset);
+            List<Parameter> parameters = parametersOf(layer, shape.getFirst(), offset);
             placed.add(new Placed(layer, shape, output, parameters));
             offset += parameters.stream().mapToInt(Parameter::count).sum();
             shape = output;
@@ -62,7 +63,7 @@ record Architecture(List<Placed> layers) {
             return slide(input, convolution, gets);
         }
         if (layer instanceof Layer.Pooling pooling) {
-            return slide(input, new Layer.Convolution(input.get(0), pooling.size(), pooling.size(), 0), gets);
+            return slide(input, new Layer.Convolution(input.getFirst(), pooling.size(), pooling.size(), 0), gets);
         }
         if (layer instanceof Layer.Reshape reshape) {
             require(size(reshape.shape()) == size(input), gets + "; use a shape with the same number of elements");

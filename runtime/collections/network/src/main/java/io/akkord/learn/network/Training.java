@@ -51,7 +51,7 @@ final class Training {
         int left = progress.plan().network().epochs() - progress.epochs();
         boolean isAll = window.count() == data.count();
         if (isAll && groups.size() == 1) {
-            return new Visit(seed, left, 0).task(groups.get(0), Task.literal(progress));
+            return new Visit(seed, left, 0).task(groups.getFirst(), Task.literal(progress));
         }
         int epochs = isAll ? Math.min(left, VISITS_A_ROUND / groups.size()) : 1;
         Task<TrainingState> last = Task.literal(progress);

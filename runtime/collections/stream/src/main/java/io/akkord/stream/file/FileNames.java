@@ -62,8 +62,8 @@ final class FileNames {
                 .toList();
         Map<String, Iterator<Key>> families = new HashMap<>();
         byTime.stream().collect(Collectors.groupingBy(Key::family)).forEach((family, keys) -> {
-            Instant newest = keys.get(keys.size() - 1).file().modified();
-            if (keys.get(0).file().modified().plus(TOGETHER).isAfter(newest)
+            Instant newest = keys.getLast().file().modified();
+            if (keys.getFirst().file().modified().plus(TOGETHER).isAfter(newest)
                     || keys.stream().filter(key -> key.date().equals(UNDATED)).count() <= 1) {
                 keys.sort(BY_NAME);
             }

@@ -97,7 +97,7 @@ public final class Inbox implements Closeable {
                     "the inbox " + folder + " is open elsewhere; close it there, or use another directory");
         }
         List<Segment> segments = Segment.allIn(folder);
-        Segment last = segments.isEmpty() ? Segment.in(folder, 0) : segments.get(segments.size() - 1);
+        Segment last = segments.isEmpty() ? Segment.in(folder, 0) : segments.getLast();
         end = segments.isEmpty() ? 0 : last.end(last.first(), Long.MAX_VALUE);
         file = goOnIn(last);
     }

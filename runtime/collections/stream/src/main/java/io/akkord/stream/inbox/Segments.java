@@ -60,7 +60,7 @@ public record Segments(String folder) implements Source {
                 .max(Comparator.comparing(Range::split))
                 .orElse(null);
         if (last == null) {
-            return List.of(first(SPLIT, segments.get(0), segments));
+            return List.of(first(SPLIT, segments.getFirst(), segments));
         }
         boolean isReplaced = isReplaced(last, segments);
         Optional<Range> next = isReplaced ? Optional.empty() : next(last.split(), last.to(), segments);
@@ -77,7 +77,7 @@ public record Segments(String folder) implements Source {
         survey.idle(last.split());
         return List.of(
                 new Range(last.split(), last.to(), last.to(), last.to(), last.memo()),
-                first(last.split() + "+", later.orElse(segments.get(0)), segments));
+                first(last.split() + "+", later.orElse(segments.getFirst()), segments));
     }
 
     private static Range first(String split, Segment segment, List<Segment> segments) throws IOException {
@@ -91,7 +91,7 @@ public record Segments(String folder) implements Source {
         if (segment == null) {
             return Optional.empty();
         }
-        Segment newest = segments.get(segments.size() - 1);
+        Segment newest = segments.getLast();
         long to = segment.end(from, from + BATCH_BYTES);
         if (to > from) {
             // What the journal is about to name has to outlast a loss of power.

@@ -92,7 +92,7 @@ record ReadCounts(List<Counted> parts, List<Counted> gaps) {
 
     /** The latest parts together, as far as they are cheap to count. */
     Counted recent() {
-        Counted recent = parts.get(parts.size() - 1);
+        Counted recent = parts.getLast();
         for (int i = parts.size() - 2; i >= 0 && recent.rows() + parts.get(i).rows() <= ROWS_PER_PERIOD; i--) {
             recent = parts.get(i).and(recent);
         }

@@ -76,7 +76,7 @@ final class RowsAudit {
     private boolean needsBaseline() {
         return wasRewound()
                 || (!request.isVersion2()
-                        && counts.parts().get(0).from() > poll.scale().lowest());
+                        && counts.parts().getFirst().from() > poll.scale().lowest());
     }
 
     Optional<Loss> findLoss() throws SQLException {
@@ -84,7 +84,7 @@ final class RowsAudit {
             poll.requireValues();
         }
         boolean hasChanged = !landmarks.isEmpty() && last.to() > poll.scale().lowest() && !newest().isIntact(poll);
-        if (hasChanged && !landmarks.get(0).isIntact(poll)) {
+        if (hasChanged && !landmarks.getFirst().isIntact(poll)) {
             long first = poll.first().orElse(Long.MAX_VALUE);
             return first < last.to() ? replaced(first) : emptied(first);
         }
@@ -131,7 +131,7 @@ final class RowsAudit {
                 + poll.scale().value(last.to())
                 + " were not read. If rows were only updated, leave the changing columns out of the"
                 + " query, and keep the name of the source with named";
-        return first > landmarks.get(0).offset()
+        return first > landmarks.getFirst().offset()
                 ? loss(description)
                 : Optional.of(new Loss(
                         description + ". Accepting the loss reads the table from its first row",
@@ -176,6 +176,6 @@ final class RowsAudit {
     }
 
     private Landmark newest() {
-        return landmarks.get(landmarks.size() - 1);
+        return landmarks.getLast();
     }
 }

@@ -111,7 +111,7 @@ final class RowsSurvey {
         boolean hasJustSettled = advanceHorizon(from, end);
         List<Long> offsets = poll.offsets(from, end);
         List<Long> ready = offsets.subList(0, countReady(from, offsets));
-        long to = ready.isEmpty() ? from : ready.get(ready.size() - 1) + 1;
+        long to = ready.isEmpty() ? from : ready.getLast() + 1;
         Counted planned = memo.planned().to() == from ? memo.planned() : Counted.noneAt(from);
         if (to > from) {
             // Rows with equal offsets stay together, even if the batch is full.
@@ -193,7 +193,7 @@ final class RowsSurvey {
         if (offsets.size() < poll.source().batchRows()) {
             return offsets.size();
         }
-        double share = (offsets.get(offsets.size() - 1) - offsets.get(0) + 1) / (double) (end - offsets.get(0));
+        double share = (offsets.getLast() - offsets.getFirst() + 1) / (double) (end - offsets.getFirst());
         return Math.min(Integer.MAX_VALUE, Math.round(offsets.size() / share));
     }
 

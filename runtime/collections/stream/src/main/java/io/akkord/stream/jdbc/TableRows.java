@@ -105,7 +105,7 @@ final class TableRows {
             throw new StreamException(subject + " needs one column in " + table + ", which has " + names
                     + "; add the column, or correct the name");
         }
-        return columns.get(names.indexOf(fitting.get(0)));
+        return columns.get(names.indexOf(fitting.getFirst()));
     }
 
     /** Of several records whose keys are equal for the database, the last one counts. */

@@ -66,7 +66,8 @@ public record Upsert(Jdbc database, String table, List<String> key)
     private void write(BatchId batch, OptionalLong previous, List<? extends Record> records) throws IOException {
         try {
             database.inTransaction(false, connection -> {
-                TableRows rows = new TableRows(connection, this, records.get(0).getClass());
+                TableRows rows =
+                        new TableRows(connection, this, records.getFirst().getClass());
                 boolean isNew = claim(connection, batch, previous);
                 if (isNew) {
                     rows.upsert(records);
@@ -101,7 +102,7 @@ public record Upsert(Jdbc database, String table, List<String> key)
     private boolean reject(
             Connection connection, BatchId batch, List<? extends Record> records, StreamException failure)
             throws SQLException, IOException {
-        TableRows rows = new TableRows(connection, this, records.get(0).getClass());
+        TableRows rows = new TableRows(connection, this, records.getFirst().getClass());
         if (!claim(connection, batch, OptionalLong.empty())) {
             return false;
         }

@@ -125,7 +125,7 @@ public record DeltaSink<R extends Record>(
             throws IOException, SQLException {
         List<Column> own = records.isEmpty()
                 ? columns
-                : TypeInference.columns(records.get(0).getClass(), List.of());
+                : TypeInference.columns(records.getFirst().getClass(), List.of());
         DeltaWrites.Appender table = own.equals(columns) ? opened : appender(batch.series(), own);
         ParquetFormat format = new ParquetFormat(own);
         try {

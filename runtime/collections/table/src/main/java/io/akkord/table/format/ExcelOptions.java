@@ -82,7 +82,7 @@ public record ExcelOptions(List<Option> given) implements FileOptions<ExcelOptio
 
     /** Sets the SQL types of individual columns by name, like {@link TextOptions#withTypes}. */
     public ExcelOptions withTypes(Map<String, String> types) {
-        return with(CsvOptions.DEFAULT.withTypes(types).given().get(0));
+        return with(CsvOptions.DEFAULT.withTypes(types).given().getFirst());
     }
 
     /**

@@ -28,7 +28,7 @@ public enum OutputFormat {
 
     /** Returns the default file extension, including the dot. */
     public String ending() {
-        return endings.get(0);
+        return endings.getFirst();
     }
 
     /**

@@ -93,7 +93,7 @@ final class Fetcher implements AutoCloseable {
      */
     static <T, E extends Exception> T use(
             TopicAdmin admin, String topicId, int partitions, Clients.Use<Fetcher, T, E> use) throws E, IOException {
-        int bytes = (4 << 20) / Math.max(4, Math.min(partitions, 128));
+        int bytes = (4 << 20) / Math.clamp(partitions, 4, 128);
         return Clients.use(
                 List.of(admin.brokers(), admin.topic(), topicId, bytes),
                 () -> new Fetcher(admin.brokers(), admin.topic(), bytes),

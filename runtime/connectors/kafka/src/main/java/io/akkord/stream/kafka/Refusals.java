@@ -46,7 +46,7 @@ record Refusals(PacedProducer producer, OutgoingBatch<?> batch, int from) {
         }
         reject(causes);
         throw new IOException("Kafka has refused records that it accepts one by one: "
-                + suspects.get(0).refusal());
+                + suspects.getFirst().refusal());
     }
 
     private boolean isAboutTimestamp(int index, KafkaException refusal) {

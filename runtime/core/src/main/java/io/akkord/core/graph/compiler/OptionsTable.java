@@ -22,7 +22,7 @@ final class OptionsTable {
         if (rows.isEmpty()) {
             add(options);
         } else if (!rows.get(last).equals(options)) {
-            last = rows.get(0).equals(options) ? 0 : index.computeIfAbsent(options, this::add);
+            last = rows.getFirst().equals(options) ? 0 : index.computeIfAbsent(options, this::add);
         }
         return last;
     }

@@ -126,7 +126,7 @@ final class TaskDrafter implements TaskWalk.Visitor {
     }
 
     private static Task<?> whole(Task<?> part) {
-        return part.inputs().get(0);
+        return part.inputs().getFirst();
     }
 
     private int draftPart(Task<?> part) {

@@ -150,7 +150,7 @@ public final class CallTable {
     public int awaitedLastBy(int task) {
         int last = lastBy(task);
         return is(last, CallHeader.Role.AWAIT)
-                ? find(header(last).subjects().get(0).call())
+                ? find(header(last).subjects().getFirst().call())
                 : last;
     }
 

@@ -103,8 +103,8 @@ public final class LateTasks {
         if (kind != OperationSpec.Kind.RECOVER) {
             return kind == OperationSpec.Kind.REUSE;
         }
-        PackedReader type =
-                new PackedReader(LiteralBlock.decode(of(vertex).literals).get(0).value());
+        PackedReader type = new PackedReader(
+                LiteralBlock.decode(of(vertex).literals).getFirst().value());
         return type.oneByte() == TEXT && FailureTypes.isA(failure, type.text());
     }
 

@@ -112,7 +112,7 @@ final class FurtherRuns {
             return Optional.empty();
         }
         if (!requests.isEmpty()) {
-            return Optional.of(RequestedRun.next(state, requests.get(0), graph.wallMillis()));
+            return Optional.of(RequestedRun.next(state, requests.getFirst(), graph.wallMillis()));
         }
         return Continuation.isDue(state)
                 ? Optional.of(Continuation.next(state))

@@ -150,7 +150,7 @@ final class PreviousRunWatch implements Deadlines {
         private void askLater() {
             stop();
             long tenth = (graph.wallMillis() - waiting().sinceMillis()) / 10;
-            nextMillis = graph.wallMillis() + Math.max(SHORTEST_PAUSE_MILLIS, Math.min(tenth, LONGEST_PAUSE_MILLIS));
+            nextMillis = graph.wallMillis() + Math.clamp(tenth, SHORTEST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS);
         }
     }
 }

@@ -142,7 +142,7 @@ final class SlotClaims {
             rationing = rationing();
             List<SlotGrant> grants = newGrants();
             if (!grants.isEmpty()) {
-                lastGrant = grants.get(grants.size() - 1).number();
+                lastGrant = grants.getLast().number();
                 servedNanos = graph.nanos();
                 slots.explain("");
             }

@@ -22,7 +22,7 @@ public final class EarlySubscriptions {
     private final TreeMap<String, List<Early>> byGraph = new TreeMap<>();
 
     public void add(String graph, String from, int[] tasks, long nowNanos) {
-        byGraph.values().removeIf(all -> nowNanos - all.get(all.size() - 1).nanos() > KEPT_NANOS);
+        byGraph.values().removeIf(all -> nowNanos - all.getLast().nanos() > KEPT_NANOS);
         byGraph.computeIfAbsent(graph, id -> new ArrayList<>()).add(new Early(from, tasks, nowNanos));
     }
 

@@ -85,7 +85,7 @@ public final class OpenBundles {
     /** Closes all bundles. */
     public void settleAll(BiConsumer<TaskRow, Outcome> succeeded) {
         while (!open.isEmpty()) {
-            settle(open.get(open.size() - 1), succeeded);
+            settle(open.getLast(), succeeded);
         }
     }
 

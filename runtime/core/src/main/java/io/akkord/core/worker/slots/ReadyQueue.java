@@ -81,8 +81,8 @@ final class ReadyQueue {
             GraphQueue queue = queues.get(i);
             if (queue.peek(false) == null) {
                 queue.listed = false;
-                queues.set(i, queues.get(queues.size() - 1));
-                queues.remove(queues.size() - 1);
+                queues.set(i, queues.getLast());
+                queues.removeLast();
             }
         }
         shares.advance(queues);

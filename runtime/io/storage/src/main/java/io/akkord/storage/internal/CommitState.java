@@ -16,7 +16,7 @@ public enum CommitState {
         Committer committer = write.committer();
         List<String> commits = committer.commits();
         if (commits.contains(write.id())) {
-            return commits.get(0).equals(write.id()) ? LATEST : REPLACED;
+            return commits.getFirst().equals(write.id()) ? LATEST : REPLACED;
         }
         boolean isCertain = commits.size() <= Committer.REMEMBERED_COMMITS
                 || commits.stream().anyMatch(other -> FolderVersion.haveSameBase(write.id(), other))

@@ -63,7 +63,7 @@ public final class Folders {
                 .toList();
         // Partitions of one table are of similar size, whereas any other folder may be huge.
         if (covered.isEmpty() || (prefix.contains("=") && covered.size() <= wanted.size())) {
-            fetch(wanted.get(0).parent(), prefix);
+            fetch(wanted.getFirst().parent(), prefix);
         }
     }
 

@@ -92,7 +92,7 @@ final class Glob {
 
     /** Returns what the names directly in the base must begin with. */
     String prefix() {
-        return steps.isEmpty() ? "" : steps.get(0).prefix();
+        return steps.isEmpty() ? "" : steps.getFirst().prefix();
     }
 
     boolean matches(Location file) {

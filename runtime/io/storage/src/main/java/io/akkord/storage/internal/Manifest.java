@@ -129,7 +129,7 @@ public record Manifest(String id, Set<String> parts, Set<String> doomed, List<St
 
     private static Manifest parse(List<String> lines) {
         return new Manifest(
-                lines.isEmpty() ? "" : lines.get(0),
+                lines.isEmpty() ? "" : lines.getFirst(),
                 new HashSet<>(values(PART, lines)),
                 new HashSet<>(values(DOOMED, lines)),
                 values(EARLIER, lines));

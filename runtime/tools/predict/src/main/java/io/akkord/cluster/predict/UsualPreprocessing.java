@@ -26,7 +26,7 @@ final class UsualPreprocessing {
     static ImagePreprocessing of(
             byte[] bytes, OnnxNetwork network, String family, boolean mayClassify, ImageOptions flags) {
         List<Tensor.Spec> inputs = network.inputs();
-        List<Integer> shape = inputs.size() == 1 ? inputs.get(0).shape() : List.of();
+        List<Integer> shape = inputs.size() == 1 ? inputs.getFirst().shape() : List.of();
         int open = family.isEmpty() ? SIDE_OF_A_CLASSIFIER : SIDE_OF_A_DETECTOR;
         Pixels size = ImageInput.pixelsOf(shape.stream()
                         .skip(Math.max(0, shape.size() - 3))
@@ -41,7 +41,7 @@ final class UsualPreprocessing {
             // What the file declares, and the range of integers, take precedence over the habits of a family.
             DeclaredPixels declared = session.network().pixels();
             boolean hasOpenRange =
-                    inputs.get(0).type().isFloating() && declared.range().isEmpty();
+                    inputs.getFirst().type().isFloating() && declared.range().isEmpty();
             return switch (family) {
                 case "" ->
                     mayClassify && hasOpenRange && size.channels() == 3 && givesLogits(network, session)
@@ -61,7 +61,7 @@ final class UsualPreprocessing {
     }
 
     private static boolean givesLogits(OnnxNetwork network, OnnxSession session) {
-        Tensor.Spec output = network.outputs().get(0);
+        Tensor.Spec output = network.outputs().getFirst();
         return output.shape().stream().filter(length -> length > 1).count() == 1
                 && session.network().logits().contains(output.name());
     }

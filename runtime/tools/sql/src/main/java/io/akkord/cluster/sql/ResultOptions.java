@@ -79,7 +79,7 @@ public final class ResultOptions {
             return statements;
         }
         List<String> all = new ArrayList<>(statements);
-        String last = all.remove(all.size() - 1);
+        String last = all.removeLast();
         if (!SqlSession.isQuery(last)) {
             throw new SettingsException("--out writes the rows of the last statement, which is not a query: " + last);
         }

@@ -95,7 +95,7 @@ record DatabaseGrowth(int workflows, Map<String, List<Size>> tables) {
                             connection,
                             "SELECT pg_table_size('%1$s." + table + "'), count(*) FROM %1$s." + table,
                             row -> new Size(row.getLong(1), row.getLong(2)))
-                    .get(0);
+                    .getFirst();
             total += add(table, size);
             for (Map.Entry<String, Long> index : schema.query(
                     connection,
@@ -123,8 +123,7 @@ record DatabaseGrowth(int workflows, Map<String, List<Size>> tables) {
     private static boolean grows(List<Size> sizes) {
         long firstHalf =
                 sizes.stream().limit(SAMPLES / 2).mapToLong(Size::bytes).max().orElse(0);
-        return sizes.get(sizes.size() - 1).bytes()
-                > Math.max(NEGLIGIBLE_BYTES, (long) (MOST_GROWTH * (double) firstHalf));
+        return sizes.getLast().bytes() > Math.max(NEGLIGIBLE_BYTES, (long) (MOST_GROWTH * (double) firstHalf));
     }
 
     Json json() {

@@ -19,7 +19,7 @@ final class Footprint {
 
     /** Returns how much of the heap is in use after a full collection. */
     static long liveBytes(long pid) throws IOException, InterruptedException {
-        return Long.parseLong(ask(pid, "GC.class_histogram", TOTAL).get(0).group(1));
+        return Long.parseLong(ask(pid, "GC.class_histogram", TOTAL).getFirst().group(1));
     }
 
     static int threads(long pid) throws IOException, InterruptedException {

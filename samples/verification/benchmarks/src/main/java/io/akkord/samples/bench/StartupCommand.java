@@ -101,7 +101,7 @@ public final class StartupCommand implements Callable<Integer> {
             String line = lines.readLine();
             double seconds = (System.nanoTime() - started) / NANOS_A_SECOND;
             if (!"42".equals(line)) {
-                throw new AkkordException("the program " + command.get(0) + " answered " + line
+                throw new AkkordException("the program " + command.getFirst() + " answered " + line
                         + " instead of 42; try it by hand, with a directory as its last argument");
             }
             process.waitFor();

@@ -125,7 +125,7 @@ public final class TransferCommand implements Callable<Integer> {
     }
 
     private void measure(Session akkord, List<TaskOptions> nodes, int size, String name) throws Exception {
-        int count = (int) Math.max(1, Math.min(MOST_RESULTS, totalMib * MEBI / size));
+        int count = (int) Math.clamp(totalMib * MEBI / size, 1, MOST_RESULTS);
         long bytes = (long) count * size;
         List<Double> ours = new ArrayList<>();
         List<Double> plain = new ArrayList<>();

@@ -131,7 +131,7 @@ public final class WaitingCommand implements Callable<Integer> {
         Duration before = processorTime(pid);
         TimeUnit.SECONDS.sleep(idleSeconds);
         double idle = processorTime(pid).minus(before).toNanos() / NANOS_A_SECOND / idleSeconds;
-        long worker = cluster.workers().get(0).pid();
+        long worker = cluster.workers().getFirst().pid();
         return new Restarted(
                 Medians.of(startSeconds),
                 100 * idle,

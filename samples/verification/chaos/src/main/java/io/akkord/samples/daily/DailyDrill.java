@@ -55,7 +55,7 @@ final class DailyDrill {
                         .delta(url);
             }
             CompletableFuture<Void> writing = CompletableFuture.allOf(writers.stream()
-                    .map(jobs -> program(cluster, writer(jobs, jobs.equals(writers.get(0)))))
+                    .map(jobs -> program(cluster, writer(jobs, jobs.equals(writers.getFirst()))))
                     .toArray(CompletableFuture[]::new));
             CompletableFuture<Void> reading = program(cluster, tables -> read(tables, writing));
             int jobs = writers.stream().mapToInt(List::size).sum();

@@ -68,6 +68,6 @@ final class Oracle {
     }
 
     private static List<String> texts(List<List<@Nullable Object>> rows) {
-        return rows.stream().map(row -> String.valueOf(row.get(0))).toList();
+        return rows.stream().map(row -> String.valueOf(row.getFirst())).toList();
     }
 }

@@ -124,7 +124,7 @@ final class Failover {
                         orders.coordinators(),
                         server.writeSettings(directory.path().resolve("journal.conf")))
                 .withSlots(orders.slots())
-                .withSetting("akkord.coordinator.window=" + Math.max(1, Math.min(WINDOW, orders.tasks() / PARTS)))
+                .withSetting("akkord.coordinator.window=" + Math.clamp(orders.tasks() / PARTS, 1, WINDOW))
                 .withAllow(Place.ALLOWED);
         return orders.fast() ? plan.withProfile("fast") : plan;
     }

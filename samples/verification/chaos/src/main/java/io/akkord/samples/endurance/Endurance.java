@@ -142,9 +142,7 @@ final class Endurance {
 
     private List<Routine> startClients(Site site, Nodes nodes, Analyst analyst, Backups backups, Data data) {
         progress.watch(
-                "rows",
-                0,
-                () -> answers.isEmpty() ? 0 : answers.get(answers.size() - 1).rows());
+                "rows", 0, () -> answers.isEmpty() ? 0 : answers.getLast().rows());
         progress.watch("trainings", 30, () -> data.runsOf("train"));
         progress.watch("inferences", 30, () -> data.runsOf("classify"));
         return List.of(

@@ -59,7 +59,7 @@ final class Gauges {
         Files.write(
                 directory.resolve(role + "-" + (long) seconds + ".txt"),
                 histogram.subList(0, Math.min(LARGEST_CLASSES, histogram.size())));
-        String total = histogram.get(histogram.size() - 1);
+        String total = histogram.getLast();
         add(role + "Heap", seconds, Long.parseLong(total.substring(total.lastIndexOf(' ') + 1)));
         add(role + "Resident", seconds, Footprint.resident(node.pid()));
         add(role + "Threads", seconds, count(Procfs.of(node.pid(), "task")));

@@ -110,7 +110,7 @@ final class Oracle {
     private void expectNo(String violation, String query) throws SQLException {
         List<?> rows = plain.rows(query);
         if (!rows.isEmpty()) {
-            violations.add(rows.size() + " " + violation + ", such as " + rows.get(0));
+            violations.add(rows.size() + " " + violation + ", such as " + rows.getFirst());
         }
     }
 

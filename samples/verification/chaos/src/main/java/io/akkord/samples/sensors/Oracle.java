@@ -114,6 +114,6 @@ final class Oracle {
 
     private long count(String query) throws SQLException {
         return Long.parseLong(String.valueOf(
-                plain.rows("SELECT count(*) FROM (" + query + ")").get(0).get(0)));
+                plain.rows("SELECT count(*) FROM (" + query + ")").getFirst().getFirst()));
     }
 }

@@ -80,7 +80,7 @@ final class SimCode {
 
     /** Whether a worker runs the graph with the new code, given what it has installed and the operations that it was told. */
     boolean isUpgraded(boolean hasInstalledIt, List<OperationSpec> told) {
-        return isSent() ? !told.isEmpty() && told.get(0).program().hash().equals(REPLACEMENT) : hasInstalledIt;
+        return isSent() ? !told.isEmpty() && told.getFirst().program().hash().equals(REPLACEMENT) : hasInstalledIt;
     }
 
     /** The corrected program asks until the replacement is recorded. */

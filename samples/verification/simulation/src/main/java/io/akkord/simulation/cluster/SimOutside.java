@@ -275,7 +275,7 @@ public final class SimOutside {
     }
 
     private void submitAgain() {
-        byte[] segment = SegmentCodec.encode(world.tasks().segments().get(0));
+        byte[] segment = SegmentCodec.encode(world.tasks().segments().getFirst());
         List<ClientReply> replies = new ArrayList<>();
         requests.ask(
                 client -> new GraphCommand.SubmitGraph(

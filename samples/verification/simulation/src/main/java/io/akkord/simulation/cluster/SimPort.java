@@ -106,7 +106,7 @@ public final class SimPort implements WorkerPort {
 
     @Override
     public Permit permit(List<Limit> limits, Precedence precedence) {
-        return cluster.limit().ask(worker, limits.get(0));
+        return cluster.limit().ask(worker, limits.getFirst());
     }
 
     @Override

@@ -27,7 +27,7 @@ public final class FairNetwork {
         }
 
         void remove(Transfer transfer) {
-            Transfer last = transfers.remove(transfers.size() - 1);
+            Transfer last = transfers.removeLast();
             if (last != transfer) {
                 int at = last.in == this ? transfer.placeIn : transfer.placeOut;
                 transfers.set(at, last);

@@ -121,7 +121,7 @@ public final class LeaseRun implements SeededRun {
 
     private void requireServing(int expected) {
         List<SimHolder> serving = serving();
-        if (serving.size() != expected || serving.get(0).members.size() != expected) {
+        if (serving.size() != expected || serving.getFirst().members.size() != expected) {
             throw new Violation(
                     Invariant.HEALTHY_COORDINATORS_SERVE,
                     "exactly " + expected + " coordinators should be members and serve",

@@ -324,7 +324,7 @@ public final class SimGraph implements Tasks {
     @Override
     public Optional<Manner> manner(int task) {
         return Optional.ofNullable(manners.ceilingEntry(task))
-                .filter(any -> task >= segments.get(0).taskCount())
+                .filter(any -> task >= segments.getFirst().taskCount())
                 .map(Map.Entry::getValue);
     }
 

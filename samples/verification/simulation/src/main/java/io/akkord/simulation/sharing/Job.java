@@ -94,7 +94,7 @@ public record Job(String owner, GraphOptions options, List<Step> steps) {
     int priority() {
         return options.priority().orElse(0)
                 + (options.ordering() == Ordering.PRIORITY
-                        ? steps.get(0).options().priority()
+                        ? steps.getFirst().options().priority()
                         : 0);
     }
 

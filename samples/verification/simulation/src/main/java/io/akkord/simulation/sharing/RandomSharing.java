@@ -102,7 +102,7 @@ public final class RandomSharing {
     }
 
     private void configure(SharingScenario scenario, Duration period) {
-        int largest = scenario.workers.get(0).slots();
+        int largest = scenario.workers.getFirst().slots();
         if (dice.chance(0.3)) {
             scenario.pool("ada", new Pool(dice.oneOf(1, 3), 0, Optional.of(dice.oneOf(GraphOrdering.values()))));
         }

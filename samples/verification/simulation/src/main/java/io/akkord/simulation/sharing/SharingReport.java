@@ -34,7 +34,7 @@ public record SharingReport(
 
         /** Returns the graph's end if no task began. */
         public Duration firstStart() {
-            return starts.isEmpty() ? ended : starts.get(0).at();
+            return starts.isEmpty() ? ended : starts.getFirst().at();
         }
 
         public Duration waited() {

@@ -45,7 +45,7 @@ public final class SharingScenario {
 
     private SharingScenario(List<WorkerSpec> workers) {
         this.workers = List.copyOf(workers);
-        this.cluster = ClusterSpec.of(workers.size(), workers.get(0).slots());
+        this.cluster = ClusterSpec.of(workers.size(), workers.getFirst().slots());
     }
 
     public static SharingScenario on(int workers, int slots) {

@@ -52,7 +52,7 @@ public final class SignalLedger {
 
     public Signal next(String name, boolean fits) {
         sent.add(new Signal(sent.size() + 1, name, fits));
-        return sent.get(sent.size() - 1);
+        return sent.getLast();
     }
 
     void accept(GraphEvent event) {

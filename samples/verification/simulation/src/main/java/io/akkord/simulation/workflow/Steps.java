@@ -146,11 +146,11 @@ final class Steps implements ValueEncoder {
     /** The path and the value in such a marker; empty for every other call. */
     static Optional<Map.Entry<String, Long>> drawnIn(byte[] call) {
         GraphSegment segment = SegmentCodec.decode(call);
-        if (!Markers.isValues(segment.operationTable().get(0))) {
+        if (!Markers.isValues(segment.operationTable().getFirst())) {
             return Optional.empty();
         }
         PackedReader literal = new PackedReader(
-                LiteralBlock.decode(segment.literalsOf(0)).get(0).value());
+                LiteralBlock.decode(segment.literalsOf(0)).getFirst().value());
         literal.oneByte();
         String[] fields = literal.text().split("=");
         return Optional.of(Map.entry(fields[0], Long.parseLong(fields[1])));

@@ -48,7 +48,7 @@ public final class Workflow implements Tasks {
 
     /** Whether the code is sent with the graph, so that a deploy replaces it instead of the workers. */
     public boolean sendsCode() {
-        return !submitted.operationTable().get(0).program().hash().isEmpty();
+        return !submitted.operationTable().getFirst().program().hash().isEmpty();
     }
 
     /** Adds the tasks that a durable fact brings. */

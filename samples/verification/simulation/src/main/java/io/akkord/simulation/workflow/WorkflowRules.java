@@ -212,7 +212,7 @@ public final class WorkflowRules {
         boolean mayHaveStopped = methods.isDeployed() && state.outcome() == GraphStatus.State.CANCELLED;
         choices.checkEnd(
                 state, task -> !mayHaveStopped && state.calls().by(task).anyMatch(methods::hasRunEffect));
-        List<OptionalInt> outputs = tasks.segments().get(0).outputNames().stream()
+        List<OptionalInt> outputs = tasks.segments().getFirst().outputNames().stream()
                 .map(this::valueOf)
                 .toList();
         boolean hasAll = outputs.stream().allMatch(OptionalInt::isPresent);

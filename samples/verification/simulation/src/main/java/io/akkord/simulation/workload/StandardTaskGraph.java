@@ -139,7 +139,7 @@ final class StandardTaskGraph {
             at--;
             throw error("the number of tasks is " + tasks + "; give at most " + MOST_TASKS);
         }
-        boolean prototype = lines.get(0).size() == 2;
+        boolean prototype = lines.getFirst().size() == 2;
         first = prototype ? 1 : 0;
         at += prototype ? 1 : 0;
     }

@@ -166,7 +166,7 @@ final class WfResolution {
     private static void note(WorkloadBuilder builder, Set<String> files, Predicate<String> which, String what) {
         List<String> found = files.stream().filter(which).toList();
         if (!found.isEmpty()) {
-            builder.note(found.size() + " output files " + what + ", such as \"" + found.get(0) + "\"");
+            builder.note(found.size() + " output files " + what + ", such as \"" + found.getFirst() + "\"");
         }
     }
 }

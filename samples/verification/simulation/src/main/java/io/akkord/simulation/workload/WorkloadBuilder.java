@@ -167,8 +167,8 @@ public final class WorkloadBuilder {
         Collections.reverse(found);
         List<String> shown =
                 new ArrayList<>(found.stream().limit(SHOWN_KEYS).map(keys::get).toList());
-        shown.add(found.size() > SHOWN_KEYS ? "… (" + found.size() + " tasks)" : shown.get(0));
-        return new WorkloadException(places.getOrDefault(found.get(0), name) + ": the tasks form a cycle: "
+        shown.add(found.size() > SHOWN_KEYS ? "… (" + found.size() + " tasks)" : shown.getFirst());
+        return new WorkloadException(places.getOrDefault(found.getFirst(), name) + ": the tasks form a cycle: "
                 + String.join(" -> ", shown) + "; take out one of these dependencies");
     }
 }

@@ -95,7 +95,7 @@ public record Mutation(long seed, Kind kind, Path file, long at, long other) {
     }
 
     private static int length(FileChannel channel, long from) throws IOException {
-        return (int) Math.max(0, Math.min(PAGE, channel.size() - from));
+        return Math.clamp(channel.size() - from, 0, PAGE);
     }
 
     private static ByteBuffer read(FileChannel channel, long from) throws IOException {

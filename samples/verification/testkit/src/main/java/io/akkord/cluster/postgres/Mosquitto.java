@@ -16,7 +16,7 @@ import java.util.List;
  */
 public final class Mosquitto implements AutoCloseable {
 
-    private final int port = FreePorts.choose(1).get(0);
+    private final int port = FreePorts.choose(1).getFirst();
     private final ServerFiles files;
     private ServerProcess process;
 

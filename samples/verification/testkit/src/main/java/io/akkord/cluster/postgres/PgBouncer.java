@@ -36,7 +36,7 @@ public final class PgBouncer implements AutoCloseable {
             ignore_startup_parameters = extra_float_digits
             """;
 
-    private final int port = FreePorts.choose(1).get(0);
+    private final int port = FreePorts.choose(1).getFirst();
     private final PostgresServer server;
     private final ServerProcess process;
 

@@ -53,7 +53,7 @@ public final class PostgresServer implements AutoCloseable {
         this.files = ServerFiles.unpack(account);
         this.data = files.data();
         this.password = randomPassword();
-        this.port = FreePorts.choose(1).get(0);
+        this.port = FreePorts.choose(1).getFirst();
         try {
             initialize();
             this.process = launch(data, port);

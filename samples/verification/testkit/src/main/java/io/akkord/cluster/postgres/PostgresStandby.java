@@ -27,7 +27,7 @@ public final class PostgresStandby {
 
     private final PostgresServer primary;
     private final Path data;
-    private final int port = FreePorts.choose(1).get(0);
+    private final int port = FreePorts.choose(1).getFirst();
     private @Nullable ServerProcess process;
 
     /** Copies the data of the primary, which does not run. */

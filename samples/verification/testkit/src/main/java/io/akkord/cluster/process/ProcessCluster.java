@@ -129,7 +129,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** The coordinator, or the first of several. */
     public NodeProcess coordinator() {
-        return coordinators.get(0);
+        return coordinators.getFirst();
     }
 
     /** The coordinators, in the order of their numbers; a killed one stays in the list until it is started again. */
@@ -187,7 +187,7 @@ public final class ProcessCluster implements AutoCloseable {
     /** Starts one more worker and waits until it is up. */
     public NodeProcess addWorker() {
         addWorkers(1);
-        return workers.get(workers.size() - 1);
+        return workers.getLast();
     }
 
     /** Kills the first coordinator if it is alive, and starts it again on the same port and directory. */

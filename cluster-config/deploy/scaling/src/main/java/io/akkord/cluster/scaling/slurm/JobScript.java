@@ -35,9 +35,9 @@ record JobScript(Pool pool, WorkerCommand command, List<String> header) {
     /** Options of Java that hold a password are not written. The job takes them from the environment that sbatch passes on. */
     String text(String javaOptions) {
         boolean isSecret = Redaction.hasPassword(javaOptions);
-        boolean hasShell = !header.isEmpty() && header.get(0).startsWith("#!");
+        boolean hasShell = !header.isEmpty() && header.getFirst().startsWith("#!");
         List<String> lines = new ArrayList<>(List.of(
-                hasShell ? header.get(0) : "#!/bin/bash",
+                hasShell ? header.getFirst() : "#!/bin/bash",
                 "#SBATCH --nodes=1",
                 "#SBATCH --ntasks=1",
                 "#SBATCH --cpus-per-task=" + command.slots(),
@@ -61,7 +61,7 @@ record JobScript(Pool pool, WorkerCommand command, List<String> header) {
 
     /** A cluster on loopback can have workers only where SLURM's one machine is its own. */
     private String usualHost() {
-        boolean isLoopback = pool.coordinators().get(0).host().matches("localhost|127\\..*|\\[?::1]?");
+        boolean isLoopback = pool.coordinators().getFirst().host().matches("localhost|127\\..*|\\[?::1]?");
         return isLoopback ? "127.0.0.1" : "$(hostname)";
     }
 }

@@ -123,7 +123,7 @@ public final class Contracting {
                     bs.clear();
                 }
             }
-            return sums.size() == 1 ? sums.get(0) : Calls.callAll(Contraction::add, a.dtype(), sums);
+            return sums.size() == 1 ? sums.getFirst() : Calls.callAll(Contraction::add, a.dtype(), sums);
         });
     }
 

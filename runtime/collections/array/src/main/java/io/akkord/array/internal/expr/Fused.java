@@ -29,7 +29,7 @@ final class Fused {
 
     Fused(Node root, Fusion fusion) {
         this.chunks = root.fusedChunks();
-        add(root instanceof PartialNode ? root.inputs().get(0) : root, root, fusion);
+        add(root instanceof PartialNode ? root.inputs().getFirst() : root, root, fusion);
         this.spec = new FusedSpec(new Program(code), permutations);
     }
 
@@ -97,7 +97,7 @@ final class Fused {
             int number = stretched(node.chunks(), place);
             if (permutations.get(i).length > 0) {
                 TransposeNode transpose = (TransposeNode) node;
-                tasks.add(lowering.task(node.inputs().get(0), transpose.source(number)));
+                tasks.add(lowering.task(node.inputs().getFirst(), transpose.source(number)));
             } else {
                 tasks.add(lowering.task(node, number));
             }

@@ -100,7 +100,7 @@ final class Fusion {
     boolean isAbsorbed(Node node) {
         return node instanceof TransposeNode
                 && consumersOf(node).size() == 1
-                && roots.containsKey(consumersOf(node).get(0));
+                && roots.containsKey(consumersOf(node).getFirst());
     }
 
     Fused fused(Node root) {

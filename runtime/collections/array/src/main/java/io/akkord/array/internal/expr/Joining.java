@@ -22,10 +22,10 @@ public final class Joining {
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("need at least one array to concatenate");
         }
-        DType type = nodes.get(0).dtype();
-        int rank = nodes.get(0).chunks().rank();
+        DType type = nodes.getFirst().dtype();
+        int rank = nodes.getFirst().chunks().rank();
         for (Node node : nodes) {
-            requireFits(nodes.get(0), node, axis, rank);
+            requireFits(nodes.getFirst(), node, axis, rank);
             type = DType.promote(type, node.dtype());
         }
         List<Node> parts = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class Joining {
 
     /** The same chunks along all axes but one. */
     private static List<Node> aligned(List<Node> nodes, int axis) {
-        Chunks first = nodes.get(0).chunks();
+        Chunks first = nodes.getFirst().chunks();
         List<Node> aligned = new ArrayList<>();
         for (Node node : nodes) {
             aligned.add(Rechunking.rechunk(node, first.with(axis, node.chunks().lengths(axis))));
@@ -76,12 +76,12 @@ public final class Joining {
             }
         }
         if (owners.isEmpty()) {
-            return parts.get(0);
+            return parts.getFirst();
         }
-        Chunks chunks = parts.get(0)
+        Chunks chunks = parts.getFirst()
                 .chunks()
                 .with(axis, lengths.stream().mapToInt(Integer::intValue).toArray());
-        return new Node("concatenate", parts.get(0).dtype(), chunks, parts, (chunk, lowering) -> {
+        return new Node("concatenate", parts.getFirst().dtype(), chunks, parts, (chunk, lowering) -> {
             int[] place = chunks.place(chunk);
             Node owner = owners.get(place[axis]);
             place[axis] = numbers.get(place[axis]);

@@ -59,11 +59,11 @@ public final class OrderStatistics {
             List<Task<Block>> next = new ArrayList<>();
             for (int i = 0; i < level.size(); i += FAN_IN) {
                 List<Task<Block>> group = level.subList(i, Math.min(i + FAN_IN, level.size()));
-                next.add(group.size() == 1 ? group.get(0) : Calls.callAll(merge, spec, group));
+                next.add(group.size() == 1 ? group.getFirst() : Calls.callAll(merge, spec, group));
             }
             level = next;
         }
-        return level.get(0);
+        return level.getFirst();
     }
 
     /** Percentiles along an axis, which becomes one chunk. */

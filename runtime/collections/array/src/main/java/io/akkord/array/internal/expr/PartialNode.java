@@ -51,7 +51,7 @@ public final class PartialNode extends Node {
 
     @Override
     Chunks fusedChunks() {
-        return inputs().get(0).chunks();
+        return inputs().getFirst().chunks();
     }
 
     @Override

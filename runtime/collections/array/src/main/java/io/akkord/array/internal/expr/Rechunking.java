@@ -42,7 +42,7 @@ public final class Rechunking {
                 next = between(current, to, Math.max(MOST_BYTES, elementBytes * to.largest()) / elementBytes);
             }
             stages.add(next.equals(current) ? to : next);
-            current = stages.get(stages.size() - 1);
+            current = stages.getLast();
         }
         return stages;
     }

@@ -37,11 +37,11 @@ public final class Reducing {
             List<Task<Block>> next = new ArrayList<>();
             for (int i = 0; i < level.size(); i += FAN_IN) {
                 List<Task<Block>> group = level.subList(i, Math.min(i + FAN_IN, level.size()));
-                next.add(group.size() == 1 ? group.get(0) : Calls.callAll(States::merge, reduction, group));
+                next.add(group.size() == 1 ? group.getFirst() : Calls.callAll(States::merge, reduction, group));
             }
             level = next;
         }
-        return level.get(0);
+        return level.getFirst();
     }
 
     /** One chunk of length 1 along reduced axes. */

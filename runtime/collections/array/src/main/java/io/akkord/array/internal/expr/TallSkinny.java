@@ -61,7 +61,7 @@ public final class TallSkinny {
         if (joined.isEmpty()) {
             joined.add(sum);
         } else {
-            joined.set(joined.size() - 1, joined.get(joined.size() - 1) + sum);
+            joined.set(joined.size() - 1, joined.getLast() + sum);
         }
         return joined.stream().mapToInt(Integer::intValue).toArray();
     }

@@ -47,6 +47,6 @@ public final class TransposeNode extends Node {
     }
 
     int source(int chunk) {
-        return source(inputs().get(0), permutation, chunk);
+        return source(inputs().getFirst(), permutation, chunk);
     }
 }

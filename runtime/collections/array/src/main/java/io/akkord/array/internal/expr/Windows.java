@@ -87,7 +87,7 @@ record Windows(Chunks chunks, long[][] from) {
             targets.add(at);
         } while (next(place, pieces));
         return parts.size() == 1
-                ? parts.get(0)
+                ? parts.getFirst()
                 : Calls.callAll(Rearrangement::assemble, new Rearrangement.Assembly(shape, targets), parts);
     }
 

@@ -42,7 +42,7 @@ public final class Contraction {
     /** The sum of the products of pairs; first all first operands, then all second ones. */
     public static Block contract(Letters letters, List<Block> blocks) {
         int pairs = blocks.size() / 2;
-        Block a = blocks.get(0);
+        Block a = blocks.getFirst();
         Block b = blocks.get(pairs);
         String order = letters.batch() + letters.freeOfA() + letters.freeOfB();
         int[] shape = new int[order.length()];
@@ -184,7 +184,7 @@ public final class Contraction {
 
     /** The sum of blocks. */
     public static Block add(DType type, List<Block> blocks) {
-        Block sum = Block.zeros(type, blocks.get(0).shape());
+        Block sum = Block.zeros(type, blocks.getFirst().shape());
         for (Block block : blocks) {
             switch (sum.data()) {
                 case double[] values -> DoubleFold.into(Reduction.SUM, values, 0, block.doubles(), 0, values.length);

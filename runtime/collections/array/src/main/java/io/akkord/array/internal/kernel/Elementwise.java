@@ -35,7 +35,7 @@ public final class Elementwise {
     public static Block compute(FusedSpec spec, List<Block> operands) {
         List<Block> turned = turned(spec, operands);
         if (spec.program().isIdentity()) {
-            return turned.get(0);
+            return turned.getFirst();
         }
         return new TileMachine(spec.program(), regionOf(turned), turned).toBlock();
     }

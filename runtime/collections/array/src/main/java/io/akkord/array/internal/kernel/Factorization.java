@@ -29,7 +29,7 @@ public final class Factorization {
 
     /** Q times a matrix. */
     public static Block timesQ(List<Block> qr, Block matrix) {
-        return product(qr.get(0), matrix);
+        return product(qr.getFirst(), matrix);
     }
 
     /** The product of two matrices. */

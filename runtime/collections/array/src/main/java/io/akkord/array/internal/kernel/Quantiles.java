@@ -27,7 +27,7 @@ public final class Quantiles {
 
     /** One summary of several, of at most so many values. */
     public static Block merge(int most, List<Block> summaries) {
-        Block all = summaries.get(0);
+        Block all = summaries.getFirst();
         double[] values = row(all, 0);
         double[] weights = row(all, 1);
         for (Block next : summaries.subList(1, summaries.size())) {

@@ -98,7 +98,7 @@ public final class Rearrangement {
 
     /** Pieces put together. */
     public static Block assemble(Assembly assembly, List<Block> pieces) {
-        Block whole = Block.zeros(pieces.get(0).dtype(), assembly.shape());
+        Block whole = Block.zeros(pieces.getFirst().dtype(), assembly.shape());
         for (int i = 0; i < pieces.size(); i++) {
             put(pieces.get(i), whole, assembly.at().get(i));
         }
@@ -122,9 +122,9 @@ public final class Rearrangement {
     /** Elements chosen along an axis, from any of the blocks. */
     public static Block take(Choice choice, List<Block> blocks) {
         int axis = choice.axis();
-        int[] shape = blocks.get(0).shape().clone();
+        int[] shape = blocks.getFirst().shape().clone();
         shape[axis] = choice.source().length;
-        Block taken = Block.zeros(blocks.get(0).dtype(), shape);
+        Block taken = Block.zeros(blocks.getFirst().dtype(), shape);
         int[] slice = shape.clone();
         slice[axis] = 1;
         int[] strides = Shapes.strides(shape);

@@ -73,7 +73,7 @@ public final class Sorting {
 
     /** Of several blocks, one after the other along the axis. */
     public static Block topOf(Top top, List<Block> blocks) {
-        int[] shape = blocks.get(0).shape().clone();
+        int[] shape = blocks.getFirst().shape().clone();
         int[][] at = new int[blocks.size()][];
         int length = 0;
         for (int i = 0; i < at.length; i++) {

@@ -19,7 +19,7 @@ public final class States {
 
     /** Merges states of neighbours in their order. */
     public static Block merge(Reduction reduction, List<Block> states) {
-        Block merged = states.get(0).copy();
+        Block merged = states.getFirst().copy();
         for (Block state : states.subList(1, states.size())) {
             mergeInto(reduction, merged, state);
         }

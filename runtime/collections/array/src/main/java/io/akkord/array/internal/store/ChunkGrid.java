@@ -42,7 +42,7 @@ record ChunkGrid(int[] chunk) {
             at.add(start);
         }
         return pieces.size() == 1
-                ? pieces.get(0)
+                ? pieces.getFirst()
                 : Rearrangement.assemble(new Rearrangement.Assembly(region.shape(), at), pieces);
     }
 

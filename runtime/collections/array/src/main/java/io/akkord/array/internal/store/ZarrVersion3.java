@@ -72,13 +72,13 @@ final class ZarrVersion3 {
             throw new IllegalArgumentException("none of its codecs converts elements to bytes");
         }
         List<?> rest = codecs.subList(1, codecs.size());
-        Map<?, ?> own = configuration(codecs.get(0));
-        return switch (name(codecs.get(0))) {
+        Map<?, ?> own = configuration(codecs.getFirst());
+        return switch (name(codecs.getFirst())) {
             case "transpose" -> new ChunkCoding.Transposed(ZarrJson.ints(own, "order"), coding(rest, code, fill));
             case "bytes" -> packed(rest, new ChunkCoding.Elements(code.withOrder(!"big".equals(own.get("endian")))));
             case "sharding_indexed" -> packed(rest, shards(own, code, fill));
             default ->
-                throw new IllegalArgumentException("its codec \"" + name(codecs.get(0))
+                throw new IllegalArgumentException("its codec \"" + name(codecs.getFirst())
                         + "\" is not supported; the first codec must be transpose, bytes or sharding_indexed");
         };
     }
@@ -95,8 +95,8 @@ final class ZarrVersion3 {
         List<?> index = ZarrJson.list(own, "index_codecs");
         List<ByteCodec> checks = byteCodecs(index.subList(Math.min(1, index.size()), index.size()));
         if (index.isEmpty()
-                || !"bytes".equals(name(index.get(0)))
-                || "big".equals(configuration(index.get(0)).get("endian"))
+                || !"bytes".equals(name(index.getFirst()))
+                || "big".equals(configuration(index.getFirst()).get("endian"))
                 || checks.stream().anyMatch(codec -> codec != ByteCodec.CRC32C)) {
             throw new IllegalArgumentException("the index of its shards is stored by " + index
                     + "; only little-endian bytes are supported, with or without crc32c");

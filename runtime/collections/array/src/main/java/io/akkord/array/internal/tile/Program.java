@@ -21,7 +21,7 @@ public record Program(List<Instruction> code) {
 
     /** Type of the result. */
     public DType type() {
-        return code.get(code.size() - 1).type();
+        return code.getLast().type();
     }
 
     /** Whether a value depends on where its element lies. */
@@ -31,7 +31,7 @@ public record Program(List<Instruction> code) {
 
     /** Whether it only hands on its first operand. */
     public boolean isIdentity() {
-        return code.size() == 1 && code.get(0).op() == Op.LOAD;
+        return code.size() == 1 && code.getFirst().op() == Op.LOAD;
     }
 
     /** The operations in their order, such as {@code multiply+add}, for people. */

@@ -60,8 +60,7 @@ public final class TileMachine {
             Instruction instruction = program.code().get(i);
             boolean pinned = instruction.op() == Op.CONSTANT || instruction.op() == Op.LOAD;
             List<Tile> fitting = free.computeIfAbsent(instruction.type().wide(), type -> new ArrayList<>());
-            registers[i] =
-                    pinned || fitting.isEmpty() ? new Tile(instruction.type()) : fitting.remove(fitting.size() - 1);
+            registers[i] = pinned || fitting.isEmpty() ? new Tile(instruction.type()) : fitting.removeLast();
             steps[i] = step(instruction, registers[i]);
             for (int input = 0; input < instruction.op().arity(); input++) {
                 int used = instruction.input(input);

@@ -41,7 +41,7 @@ public record FileSplit(StoredFile file, long from, long to) {
                     partitions.add(new ArrayList<>());
                     room = partitionBytes;
                 }
-                partitions.get(partitions.size() - 1).add(split);
+                partitions.getLast().add(split);
                 room -= weight;
             }
         }

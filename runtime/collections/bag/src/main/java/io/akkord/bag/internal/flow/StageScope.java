@@ -59,7 +59,7 @@ public final class StageScope implements Closeable {
     }
 
     public <T> T broadcast(Class<T> type) {
-        return type.cast(broadcasts.get(0));
+        return type.cast(broadcasts.getFirst());
     }
 
     /** Bytes of heap that one buffer may fill before it spills. It changes with what other collections use. */

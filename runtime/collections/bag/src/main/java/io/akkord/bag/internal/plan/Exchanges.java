@@ -64,7 +64,7 @@ public final class Exchanges {
         if (width > 1) {
             OpenStage<List<Bounds.Sample>> samples = planner.inputs(List.of(parts(sorted, RangeSort.SAMPLES)));
             Task<Bounds> bounds =
-                    samples.end(new Bounds.Choose(direction, width)).get(0);
+                    samples.end(new Bounds.Choose(direction, width)).getFirst();
             runs = readers(planner, runs.end(first -> new RangeSort.Send(width), List.of(bounds)), width);
         }
         return runs.then(new RangeSort.Receive<>(direction));

@@ -38,7 +38,7 @@ public final class Group<T> extends AbstractSequentialList<T> {
     }
 
     private Iterator<RunEntry> entries() {
-        return runs.size() == 1 ? runs.get(0).read() : Feed.flatMap(runs.iterator(), Run::read);
+        return runs.size() == 1 ? runs.getFirst().read() : Feed.flatMap(runs.iterator(), Run::read);
     }
 
     @Override

@@ -42,7 +42,7 @@ public final class RunMerge extends Feed<RunEntry> {
 
     static Feed<RunEntry> of(List<Run> runs, Comparator<RunEntry> order, StageScope scope) throws IOException {
         if (endOfPass(runs, 0) == runs.size()) {
-            return runs.size() == 1 ? runs.get(0).read() : new RunMerge(runs, order);
+            return runs.size() == 1 ? runs.getFirst().read() : new RunMerge(runs, order);
         }
         List<Run> fewer = new ArrayList<>();
         for (int from = 0; from < runs.size(); ) {

@@ -15,7 +15,7 @@ public final class ClassWeighting {
 
     /** @param factors one for each class, above 0 */
     public static Dataset added(Dataset data, List<Double> factors) {
-        if (data.partitions().get(0).classWeights().isPresent()) {
+        if (data.partitions().getFirst().classWeights().isPresent()) {
             throw new LearnException("the learner has class weights twice; give them in one place");
         }
         return DataAccess.INSTANCE.withPartitions(
@@ -24,7 +24,7 @@ public final class ClassWeighting {
 
     /** Returns the rows with their own weights, by which an evaluation counts them. */
     public static Dataset removed(Dataset data) {
-        if (data.partitions().get(0).classWeights().isEmpty()) {
+        if (data.partitions().getFirst().classWeights().isEmpty()) {
             return data;
         }
         return DataAccess.INSTANCE.withPartitions(

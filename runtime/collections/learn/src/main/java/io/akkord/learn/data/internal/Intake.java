@@ -112,7 +112,7 @@ public final class Intake {
                 partitions,
                 List.of(),
                 first(counted, Census::gap),
-                filled.get(0).isWeighted(),
+                filled.getFirst().isWeighted(),
                 traits);
     }
 
@@ -169,14 +169,14 @@ public final class Intake {
         if (filled.isEmpty()) {
             throw new LearnException("the data has no rows");
         }
-        Census first = filled.get(0);
+        Census first = filled.getFirst();
         if (filled.stream().anyMatch(each -> each.isWeighted() != first.isWeighted())) {
             throw new LearnException("some partitions have weights and others have none; give them for all rows");
         }
     }
 
     private static Optional<String> unlearnable(List<Census> filled, Target found) {
-        double label = filled.get(0).most();
+        double label = filled.getFirst().most();
         if (found.kind() == Target.Kind.NUMBER
                 && filled.stream().allMatch(each -> each.least() == label && each.most() == label)) {
             return Optional.of(DataAccess.INSTANCE.constant(found, Double.toString(label)));

@@ -58,6 +58,6 @@ public final class LabelMatch {
             throw new LearnException("the label " + name + " may be any of the model's classes " + same
                     + "; read the labels as strings, spelled as in the training");
         }
-        return same.isEmpty() ? name : same.get(0);
+        return same.isEmpty() ? name : same.getFirst();
     }
 }

@@ -96,7 +96,7 @@ public record LargeIntegers(Map<String, List<String>> values) {
                     .collect(Collectors.joining(", "));
             List<Integer> large = workspace
                     .query("SELECT " + tests + from, row -> whereTrue(places, row))
-                    .get(0);
+                    .getFirst();
             for (int place : large) {
                 values.put(
                         features.all().get(place).name(),

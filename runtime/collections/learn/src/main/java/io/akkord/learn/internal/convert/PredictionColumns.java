@@ -84,9 +84,9 @@ public record PredictionColumns(List<Column> before, Target target, boolean hasP
 
     private void add(Predictions predictions, int row, List<ColumnBuffer> columns) {
         if (target.hasClasses()) {
-            columns.get(0).addText(predictions.label(row));
+            columns.getFirst().addText(predictions.label(row));
         } else {
-            columns.get(0).addDouble(predictions.values()[row]);
+            columns.getFirst().addDouble(predictions.values()[row]);
         }
         int classes = columns.size() - 1;
         for (int i = 0; i < classes; i++) {

@@ -64,7 +64,7 @@ final class Spellings {
         List<String> same = TextValues.isMissing(text) && mayBeGuessed()
                 ? missing
                 : isBoolean(text) ? spellings(Boolean.parseBoolean(text)) : List.of();
-        return same.size() == 1 ? same.get(0) : text;
+        return same.size() == 1 ? same.getFirst() : text;
     }
 
     /** Returns the category of a boolean or a whole number that was cast to a text, which is empty for NULL. */
@@ -120,7 +120,7 @@ final class Spellings {
         if (same.size() > 1) {
             throw doubtful(text.isEmpty() ? "NULL" : text, same);
         }
-        return same.isEmpty() ? text : same.get(0);
+        return same.isEmpty() ? text : same.getFirst();
     }
 
     private LearnException doubtful(String value, List<String> same) {

@@ -127,7 +127,7 @@ public record TableExamples(FeatureColumns features, Target target, int label, i
 
     private Examples labelled(Rows rows, Rows labels) {
         return labelIsText()
-                ? Examples.ofClasses(rows, labels.texts().get(0))
+                ? Examples.ofClasses(rows, labels.texts().getFirst())
                 : Examples.of(rows, target, labels.numbers());
     }
 }

@@ -55,8 +55,7 @@ public final class DesignMatrix {
             int[] all = IntStream.range(0, piece.count()).toArray();
             DenseColumns layout = DenseColumns.of(piece.rows(), all, column -> origins[column] != 0);
             long stored = piece.rows().values().length + 1L;
-            int length =
-                    (int) Math.max(FEWEST_BLOCK_ROWS, Math.min(MOST_BLOCK_ROWS, BLOCK_VALUES * all.length / stored));
+            int length = Math.clamp(BLOCK_VALUES * all.length / stored, FEWEST_BLOCK_ROWS, MOST_BLOCK_ROWS);
             for (int from = 0; from < all.length; from += length) {
                 int[] members = Arrays.copyOfRange(all, from, Math.min(all.length, from + length));
                 blocks.add(() -> new RowBlock(piece, members, layout, origins));
@@ -64,7 +63,7 @@ public final class DesignMatrix {
             values += stored + all.length;
         }
         long groups = values / Math.max(FEWEST_GROUP_VALUES, GROUP_VALUES_PER_FEATURE * origins.length);
-        return new DesignMatrix(blocks, Integer.highestOneBit((int) Math.max(1, Math.min(MOST_GROUPS, groups))));
+        return new DesignMatrix(blocks, Integer.highestOneBit(Math.clamp(groups, 1, MOST_GROUPS)));
     }
 
     /** Returns the same matrix with all blocks in memory, for many passes. */
@@ -87,7 +86,7 @@ public final class DesignMatrix {
             }
             return sum;
         });
-        sums.subList(1, groups).forEach(other -> VectorMath.addTo(sums.get(0), 1, other));
-        return sums.get(0);
+        sums.subList(1, groups).forEach(other -> VectorMath.addTo(sums.getFirst(), 1, other));
+        return sums.getFirst();
     }
 }

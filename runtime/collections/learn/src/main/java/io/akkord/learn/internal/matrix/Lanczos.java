@@ -57,7 +57,7 @@ public final class Lanczos {
             double[] start = new double[width];
             Arrays.setAll(start, column -> random.nextDouble() - 0.5);
             List<Eigenpair> next = converged(start);
-            if (rank(next.get(0).value) >= count) {
+            if (rank(next.getFirst().value) >= count) {
                 break;
             }
             found.addAll(next);
@@ -164,7 +164,7 @@ public final class Lanczos {
         }
 
         Eigenpair pair(int index) {
-            double[] vector = new double[basis.get(0).length];
+            double[] vector = new double[basis.getFirst().length];
             for (int i = 0; i < values.length; i++) {
                 VectorMath.addTo(vector, coordinates[index * values.length + i], basis.get(i));
             }

@@ -28,7 +28,7 @@ public record InverseHessian(Preconditioner preconditioner, List<Secant> secants
         if (product <= 0) {
             return this;
         }
-        int most = Math.max(FEWEST_SECANTS, Math.min(MOST_SECANTS, MOST_NUMBERS / step.length));
+        int most = Math.clamp(MOST_NUMBERS / step.length, FEWEST_SECANTS, MOST_SECANTS);
         return new InverseHessian(
                 preconditioner,
                 Stream.concat(secants.stream(), Stream.of(new Secant(step, change, product)))
@@ -57,7 +57,7 @@ public record InverseHessian(Preconditioner preconditioner, List<Secant> secants
         if (secants.isEmpty()) {
             return 1;
         }
-        Secant last = secants.get(secants.size() - 1);
+        Secant last = secants.getLast();
         return last.product / VectorMath.dot(last.change, preconditioner.times(last.change));
     }
 }

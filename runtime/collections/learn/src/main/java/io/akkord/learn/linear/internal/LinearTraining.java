@@ -91,7 +91,7 @@ public record LinearTraining(String learner, String advice, double penalty, doub
         Task<Dataset> given = Task.literal(data);
         List<Task<Examples>> partitions = data.sparseTasks();
         int count = partitions.size();
-        for (int pass = 0; pass < Math.max(1, Math.min(PASSES_PER_GROWTH, READINGS_PER_GROWTH / count)); pass++) {
+        for (int pass = 0; pass < Math.clamp(READINGS_PER_GROWTH / count, 1, PASSES_PER_GROWTH); pass++) {
             Task<Probe> probe = state.map(Lbfgs::probe);
             Task<double[]> sums = count <= READINGS_PER_GROWTH
                     ? sum(partitions.stream().map(each -> Task.combine(Probe::on, probe, each)))

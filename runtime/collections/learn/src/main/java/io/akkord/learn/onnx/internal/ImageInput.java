@@ -29,7 +29,7 @@ public record ImageInput(Pixels pixels, boolean hasChannelsLast, Tensor.Type typ
                     "the ONNX model takes rows of the shape " + axes
                             + ", which are not images; give a model with 1 or 3 channels before or after the height and the width");
         }
-        boolean isLast = !isChannels(axes.get(0));
+        boolean isLast = !isChannels(axes.getFirst());
         ImageInput input = new ImageInput(
                 new Pixels(axes.get(isLast ? 2 : 0), wanted.height(), wanted.width()),
                 isLast,
@@ -83,7 +83,7 @@ public record ImageInput(Pixels pixels, boolean hasChannelsLast, Tensor.Type typ
     }
 
     private static boolean isImage(List<Integer> axes) {
-        return axes.size() == 3 && (isChannels(axes.get(0)) || isChannels(axes.get(2)));
+        return axes.size() == 3 && (isChannels(axes.getFirst()) || isChannels(axes.get(2)));
     }
 
     private static boolean isChannels(int length) {

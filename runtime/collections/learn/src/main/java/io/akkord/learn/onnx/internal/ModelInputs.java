@@ -29,7 +29,7 @@ record ModelInputs(List<ModelInput> all, int fixedRows, Optional<ImageInput> ima
         for (NodeInfo node : declared) {
             Tensor.Type type = OrtTensors.typeOf(node.getInfo()).orElseThrow(() -> unsupported(node));
             List<Integer> declaredShape = OrtTensors.spec(node).shape();
-            if (declaredShape.isEmpty() || (declaredShape.size() == 1 && declaredShape.get(0) > 1)) {
+            if (declaredShape.isEmpty() || (declaredShape.size() == 1 && declaredShape.getFirst() > 1)) {
                 throw unsupported(node);
             }
             List<Integer> axes = declaredShape.subList(1, declaredShape.size());
@@ -44,7 +44,7 @@ record ModelInputs(List<ModelInput> all, int fixedRows, Optional<ImageInput> ima
                     .mapToInt(ModelInput::width)
                     .sum();
             all.add(new ModelInput(node.getName(), type, shape, first));
-            fixedRows = Math.max(fixedRows, declaredShape.get(0));
+            fixedRows = Math.max(fixedRows, declaredShape.getFirst());
         }
         return new ModelInputs(List.copyOf(all), fixedRows, image);
     }
@@ -64,7 +64,7 @@ record ModelInputs(List<ModelInput> all, int fixedRows, Optional<ImageInput> ima
         if (image.isPresent()) {
             return image.get().pixels().layout();
         }
-        ModelInput first = all.get(0);
+        ModelInput first = all.getFirst();
         return all.size() == 1 && !first.isText() && !first.shape().isEmpty()
                 ? new Layout(first.shape(), List.of(), List.of())
                 : Layout.of(features(false), features(true));

@@ -61,7 +61,7 @@ public final class OnnxSignature {
                 || inputs.all().stream().allMatch(input -> input.shape().size() < 2)) {
             return;
         }
-        long[] first = shapes.get(0);
+        long[] first = shapes.getFirst();
         long axes = LongStream.of(first).skip(1).filter(length -> length != 1).count();
         boolean listsBoxes = shapes.stream().anyMatch(shape -> shape.length == 3 && shape[2] == 4);
         if (axes > 1 || (shapes.size() > 1 && listsBoxes)) {

@@ -39,7 +39,7 @@ final class TextFilter {
             List<String> own = vocabulary(file, node).toList();
             if (!own.isEmpty() && !node.outputs().isEmpty()) {
                 file.sourcesOf(
-                                node.outputs().get(0),
+                                node.outputs().getFirst(),
                                 source -> !source.operator().equals("Tokenizer"))
                         .forEach(source -> categories
                                 .computeIfAbsent(source, first -> new ArrayList<>())

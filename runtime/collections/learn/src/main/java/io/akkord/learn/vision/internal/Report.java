@@ -57,7 +57,7 @@ public sealed interface Report<T> {
 
         @Override
         public Image drawn(Image image, List<Label> labels) {
-            return captioned(image, labels.get(0));
+            return captioned(image, labels.getFirst());
         }
     }
 
@@ -138,7 +138,7 @@ public sealed interface Report<T> {
 
         @Override
         public Image drawn(Image image, float[] embedding) {
-            return captioned(image, gallery.nearest(embedding, 1).get(0));
+            return captioned(image, gallery.nearest(embedding, 1).getFirst());
         }
     }
 }

@@ -41,12 +41,12 @@ public record ParquetFormat(List<Column> columns) implements FileFormat {
 
     @Override
     public byte[] line(Object record) {
-        return GivenRows.of(List.of(record), columns, 1).get(0).lines().getBytes(UTF_8);
+        return GivenRows.of(List.of(record), columns, 1).getFirst().lines().getBytes(UTF_8);
     }
 
     @Override
     public ParquetFormat fitting(List<?> records) {
-        if (records.isEmpty() || !(records.get(0) instanceof Record first)) {
+        if (records.isEmpty() || !(records.getFirst() instanceof Record first)) {
             return this;
         }
         List<String> names = Stream.of(first.getClass().getRecordComponents())
@@ -60,7 +60,7 @@ public record ParquetFormat(List<Column> columns) implements FileFormat {
     /** @throws RejectedRecordsException if some records do not fit the columns */
     public GivenRows rows(List<?> records) throws IOException {
         try {
-            return GivenRows.of(records, columns, Long.MAX_VALUE).get(0);
+            return GivenRows.of(records, columns, Long.MAX_VALUE).getFirst();
         } catch (RuntimeException e) {
             var _ = RecordEncoding.all(records, this::line);
             throw e;

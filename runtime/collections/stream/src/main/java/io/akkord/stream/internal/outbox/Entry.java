@@ -42,9 +42,9 @@ public record Entry(
 
     /** Combines consecutive entries. */
     static Entry closing(List<Entry> open, int maxRecords) {
-        Entry last = open.get(open.size() - 1);
+        Entry last = open.getLast();
         return new Entry(
-                open.get(0).first,
+                open.getFirst().first,
                 last.batch,
                 last.millis,
                 last.watermark,

@@ -151,9 +151,8 @@ public record Outbox(Map<String, SinkQueue> queues, Receipt.Phase phase, boolean
                                     own == null ? queue(output).position() : own.position(),
                                     own == null ? 0 : own.entries()));
         }
-        Receipt.Phase last = batches.isEmpty()
-                ? phase
-                : batches.get(batches.size() - 1).receipt().phase();
+        Receipt.Phase last =
+                batches.isEmpty() ? phase : batches.getLast().receipt().phase();
         for (SinkProgress own : reached.values()) {
             if (!own.letters().isEmpty()) {
                 next.put(

@@ -64,8 +64,7 @@ public final class Receipts {
                         batches.stream().map(batch -> batch.receipt().counts()),
                         sinks.stream().map(SinkProgress::counts))
                 .reduce(start.counts(), Receipt.Counts::plus);
-        Receipt last =
-                batches.isEmpty() ? start : batches.get(batches.size() - 1).receipt();
+        Receipt last = batches.isEmpty() ? start : batches.getLast().receipt();
         Map<String, Receipt.SinkState> states = new TreeMap<>(start.sinks());
         sinks.forEach(sink ->
                 states.compute(sink.output(), (output, former) -> sink.state().orElse(null)));

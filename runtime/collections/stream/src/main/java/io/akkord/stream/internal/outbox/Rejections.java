@@ -126,7 +126,7 @@ final class Rejections {
         return new Outcome(
                 written,
                 noted.stream().mapToInt(rejection -> rejection.indexes().size()).sum(),
-                noted.isEmpty() ? "" : noted.get(0).example(),
+                noted.isEmpty() ? "" : noted.getFirst().example(),
                 noted.stream()
                         .flatMap(rejection -> rejection.letters().filter(any -> policy.keepsLetters()).stream())
                         .toList());

@@ -66,7 +66,7 @@ public record SinkQueue(SinkPosition position, List<Entry> entries, boolean isBe
                         || left.get(i).followsRestart())
                 .mapToObj(left::get)
                 .toList();
-        return new SinkQueue(reached, kept, !kept.isEmpty() && !kept.get(0).isOpen());
+        return new SinkQueue(reached, kept, !kept.isEmpty() && !kept.getFirst().isOpen());
     }
 
     /** An entry of dead letters stays open behind open entries, so that the order holds. */

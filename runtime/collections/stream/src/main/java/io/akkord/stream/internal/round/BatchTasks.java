@@ -309,7 +309,7 @@ final class BatchTasks {
         }
 
         <T> Task<List<T>> parts(Collection<Integer> stages, int part) {
-            return concat(stages.stream().map(stage -> readers(stage, part, 1).get(0)));
+            return concat(stages.stream().map(stage -> readers(stage, part, 1).getFirst()));
         }
 
         /** Returns what each partition gets over these links, of which each is one exchange. */

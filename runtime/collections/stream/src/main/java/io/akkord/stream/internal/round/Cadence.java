@@ -43,6 +43,6 @@ public record Cadence(int steps, long waitMillis) {
         }
         long paced = Math.min(ROUND_MILLIS / everyMillis, batches == steps ? GROWTH * batches : 2 * batches + GROWTH);
         long wanted = offsets.pace().isCatchingUp() ? Math.max(paced, CATCH_UP_STEPS) : paced;
-        return new Cadence((int) Math.max(1, Math.min(MAX_STEPS, wanted)), ROUND_MILLIS);
+        return new Cadence(Math.clamp(wanted, 1, MAX_STEPS), ROUND_MILLIS);
     }
 }

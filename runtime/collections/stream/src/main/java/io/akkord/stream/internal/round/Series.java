@@ -289,6 +289,6 @@ public record Series(Session session, String stream, boolean isInTask) {
     }
 
     public <A, R> R onWorker(Operation1<A, R> operation, A argument) {
-        return onWorkers(operation, List.of(argument)).get(0);
+        return onWorkers(operation, List.of(argument)).getFirst();
     }
 }

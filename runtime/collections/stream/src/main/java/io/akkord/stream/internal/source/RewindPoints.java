@@ -25,7 +25,7 @@ public record RewindPoints(List<Mark> marks) {
         if (marks.isEmpty()) {
             return new RewindPoints(List.of(next));
         }
-        Mark last = marks.get(marks.size() - 1);
+        Mark last = marks.getLast();
         if (next.offset() <= last.offset() || next.latest() < last.latest() + CLOSEST_MILLIS) {
             return this;
         }
@@ -42,6 +42,6 @@ public record RewindPoints(List<Mark> marks) {
 
     /** The last one before all records from a time on. */
     public Mark before(long time) {
-        return marks.stream().filter(mark -> mark.latest() < time).reduce(marks.get(0), (earlier, later) -> later);
+        return marks.stream().filter(mark -> mark.latest() < time).reduce(marks.getFirst(), (earlier, later) -> later);
     }
 }

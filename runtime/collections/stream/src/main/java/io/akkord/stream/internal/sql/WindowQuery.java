@@ -32,7 +32,7 @@ public record WindowQuery<R>(List<Column> columns, String query, ClassToken row)
         @Override
         public List<String> apply(Object record) {
             return List.of(GivenRows.of(List.of(record), columns, Long.MAX_VALUE)
-                    .get(0)
+                    .getFirst()
                     .lines());
         }
     }

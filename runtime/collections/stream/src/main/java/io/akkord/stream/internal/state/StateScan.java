@@ -33,7 +33,7 @@ public record StateScan(PartitionId id, DeclaredTypes declared) implements Opera
         requireFound(codec.key(row.key().value()), row.key().canonical());
         StateEntry entry = row.entry();
         if (entry.role() == StateEntry.MAP_ENTRY) {
-            requireFound(codec.key(((List<?>) entry.value()).get(0)), row.suffix());
+            requireFound(codec.key(((List<?>) entry.value()).getFirst()), row.suffix());
         } else if (entry.role() != StateEntry.UNDECLARED) {
             declared.requireValue(entry.role(), entry.value());
         }

@@ -27,6 +27,6 @@ public record StateVersion(String head, String snapshot, long snapshotBytes, int
     boolean needsSnapshot(int moreBytes) {
         return isEmpty()
                 || logs >= MAX_LOGS
-                || logBytes + moreBytes > Math.max(MIN_LOG_BYTES, Math.min(snapshotBytes, MAX_LOG_BYTES));
+                || logBytes + moreBytes > Math.clamp(snapshotBytes, MIN_LOG_BYTES, MAX_LOG_BYTES);
     }
 }

@@ -128,7 +128,7 @@ public record OperatorTask(
         schema.requireSameKeys();
         // A changed type shows in every key, so one is enough.
         Set<String> keyTypes =
-                events.isEmpty() ? Set.of() : KeyTypes.of(events.get(0).key());
+                events.isEmpty() ? Set.of() : KeyTypes.of(events.getFirst().key());
         KeyTypes.warnOfChange(
                 "The operator \"" + operator.shape() + "\" of stream " + folder.stream(), schema.keyTypes(), keyTypes);
         Results out = new Results(tables, plan.millis());

@@ -142,7 +142,7 @@ final class Router {
             if (time >= routing.since()) {
                 for (Object record : made) {
                     if (origin instanceof Origin.Keyed keyed) {
-                        partitions.get(0).add(new Event(position, time, 0, keyed.key(), record));
+                        partitions.getFirst().add(new Event(position, time, 0, keyed.key(), record));
                     } else if (routing.hasOutbox()) {
                         read.addRead(
                                 record,
@@ -150,7 +150,7 @@ final class Router {
                                 position.rank(),
                                 ((Origin.Read) origin).raw().offset());
                     } else {
-                        partitions.get(0).add(record);
+                        partitions.getFirst().add(record);
                     }
                 }
             }
@@ -160,7 +160,7 @@ final class Router {
         @Override
         void flush() {
             if (!read.isEmpty()) {
-                partitions.get(0).add(read.build());
+                partitions.getFirst().add(read.build());
             }
         }
     }

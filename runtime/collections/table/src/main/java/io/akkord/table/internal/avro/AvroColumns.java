@@ -163,7 +163,7 @@ final class AvroColumns {
         if (nullBranch >= 0) {
             branches.add(nullBranch, ScalarTypes.NULL);
         }
-        return choice(members.size() == 1 ? members.get(0) : struct(fields, members), branches);
+        return choice(members.size() == 1 ? members.getFirst() : struct(fields, members), branches);
     }
 
     private static AvroType choice(AvroType whole, List<AvroType> branches) {

@@ -117,8 +117,8 @@ public record AvroSource(FileSet files) implements ConfiguredSource.Configurable
         for (Map.Entry<List<Column>, StoredFile> schema : schemas.entrySet()) {
             if (!files.unionByName()) {
                 ColumnNames.requireSame(
-                        headers.get(0).file,
-                        Names.of(headers.get(0).columns),
+                        headers.getFirst().file,
+                        Names.of(headers.getFirst().columns),
                         schema.getValue(),
                         Names.of(schema.getKey()));
             }

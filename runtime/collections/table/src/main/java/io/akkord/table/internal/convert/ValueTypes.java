@@ -73,7 +73,7 @@ final class ValueTypes {
     }
 
     private static SqlType ofAlike(List<Object> values, String place, int depth) {
-        Object first = values.get(0);
+        Object first = values.getFirst();
         if (Fields.elements(first).isPresent()) {
             return list(of(
                     values.stream().flatMap(each -> Fields.elements(each).orElseThrow().stream()), place, depth + 1));
@@ -97,8 +97,8 @@ final class ValueTypes {
 
     private static SqlType ofMaps(List<Map<?, ?>> maps, String place, int depth) {
         List<Map<String, @Nullable Object>> structs = fieldsOf(maps);
-        boolean areAlike =
-                maps.stream().allMatch(map -> map.keySet().equals(maps.get(0).keySet()));
+        boolean areAlike = maps.stream()
+                .allMatch(map -> map.keySet().equals(maps.getFirst().keySet()));
         if (structs.size() == maps.size()
                 && (areAlike
                         || structs.stream()

@@ -74,7 +74,7 @@ record DatabaseSql(Connection connection, Dialect dialect) {
     long epochSeconds() throws SQLException {
         return Long.parseLong(
                 texts(isPostgres() ? "SELECT extract(epoch FROM now())::bigint" : "SELECT UNIX_TIMESTAMP()")
-                        .get(0));
+                        .getFirst());
     }
 
     /** Returns the schema in which a table is, or would be created. */
@@ -85,7 +85,7 @@ record DatabaseSql(Connection connection, Dialect dialect) {
         }
         String onSearchPath = "SELECT coalesce((SELECT nspname FROM pg_class c JOIN pg_namespace n"
                 + " ON n.oid = c.relnamespace WHERE c.oid = to_regclass(?)), current_schema())";
-        return (isPostgres() ? texts(onSearchPath, table) : texts("SELECT DATABASE()")).get(0);
+        return (isPostgres() ? texts(onSearchPath, table) : texts("SELECT DATABASE()")).getFirst();
     }
 
     /** Lists tables of a schema, by default of the connection's own. */

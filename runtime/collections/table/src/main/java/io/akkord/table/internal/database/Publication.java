@@ -67,7 +67,7 @@ final class Publication {
 
     /** Behind a pooler, the server may crash unnoticed between two transactions, so the one that commits must ask. */
     private void requireAllRows(DatabaseSql sql) throws SQLException {
-        String found = sql.texts("SELECT count(*)" + fromStaged()).get(0);
+        String found = sql.texts("SELECT count(*)" + fromStaged()).getFirst();
         if (Long.parseLong(found) != rows) {
             throw new SQLException(LOST_ROWS + " in a crash or a failover, and has " + found + " of " + rows
                     + "; nothing was written, so run the job again");

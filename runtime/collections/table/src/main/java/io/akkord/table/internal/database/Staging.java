@@ -75,11 +75,11 @@ public record Staging(DatabaseWrite write, List<Column> columns, List<String> na
         List<String> names = new ArrayList<>();
         for (Column column : columns) {
             List<String> fitting = NameMatching.candidates(column.name(), all);
-            if (fitting.size() != 1 || names.contains(fitting.get(0))) {
+            if (fitting.size() != 1 || names.contains(fitting.getFirst())) {
                 throw new TableException(Sql.name(column.name()) + " needs one column of its own in " + table
                         + ", which has " + all + "; add the column there, or rename or drop it in the query");
             }
-            names.add(fitting.get(0));
+            names.add(fitting.getFirst());
         }
         return List.copyOf(names);
     }

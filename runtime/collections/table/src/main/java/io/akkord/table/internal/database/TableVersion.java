@@ -27,7 +27,7 @@ record TableVersion(DatabaseSql sql, String table) {
     /** All spellings of a name have one series. Tables whose names differ only in their case share one too. */
     private String series() throws SQLException {
         List<String> parts = Identifiers.parts(table);
-        String name = sql.schemaOf(table) + "." + parts.get(parts.size() - 1);
+        String name = sql.schemaOf(table) + "." + parts.getLast();
         return Names.ofContent("table", name.toLowerCase(Locale.ROOT));
     }
 }

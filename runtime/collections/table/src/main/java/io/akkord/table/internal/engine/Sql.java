@@ -54,7 +54,7 @@ public final class Sql {
     public static String unionAll(List<String> selects) {
         int half = selects.size() / 2;
         return half == 0
-                ? selects.get(0)
+                ? selects.getFirst()
                 : "(" + unionAll(selects.subList(0, half)) + ")\nUNION ALL ("
                         + unionAll(selects.subList(half, selects.size())) + ")";
     }

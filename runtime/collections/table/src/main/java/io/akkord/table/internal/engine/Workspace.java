@@ -165,7 +165,7 @@ public final class Workspace implements AutoCloseable {
 
     /** The first value of the first row. */
     public String text(String sql, @Nullable Object... parameters) throws SQLException {
-        return query(sql, row -> row.getString(1), parameters).get(0);
+        return query(sql, row -> row.getString(1), parameters).getFirst();
     }
 
     /** The columns of a query, which is not run. */

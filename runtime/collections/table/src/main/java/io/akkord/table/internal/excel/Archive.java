@@ -45,7 +45,7 @@ final class Archive implements Closeable {
             throw new BadWorkbook("it is truncated, or it is not an .xlsx workbook (" + e.getMessage()
                     + "); save it again as .xlsx, or read text with read_csv");
         }
-        long limit = maxBytes.orElse(Math.min(MAX_BYTES, Math.max(ALWAYS_ALLOWED_BYTES, MAX_RATIO * file.size())));
+        long limit = maxBytes.orElse(Math.clamp(MAX_RATIO * file.size(), ALWAYS_ALLOWED_BYTES, MAX_BYTES));
         long bytes = (long) zip.stream()
                 .mapToDouble(part -> (double) Math.abs(part.getSize()))
                 .sum();

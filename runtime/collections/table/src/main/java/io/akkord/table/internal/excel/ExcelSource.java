@@ -62,7 +62,7 @@ public record ExcelSource(FileSet files) implements ConfiguredSource.Configurabl
             }
             sheets.add(sheet);
             if (!files.unionByName()) {
-                ColumnNames.requireSame(stored.get(0), sheets.get(0).names(), file, sheet.names());
+                ColumnNames.requireSame(stored.getFirst(), sheets.getFirst().names(), file, sheet.names());
             }
         }
         List<String> guesses = new ArrayList<>(sheets.stream()

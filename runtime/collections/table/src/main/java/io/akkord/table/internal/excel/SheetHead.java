@@ -21,9 +21,9 @@ final class SheetHead {
             List<Cell> row = rows.get(i);
             widestTitle = Math.max(widestTitle, above.size());
             if (row.size() > widestTitle && 2 * row.size() > width && widestTitle <= Math.max(2, width / 2)) {
-                boolean isSetOff = row.get(0).row() > above.get(0).row() + 1
+                boolean isSetOff = row.getFirst().row() > above.getFirst().row() + 1
                         && 2 * widestTitle <= width
-                        && above.get(0).isText();
+                        && above.getFirst().isText();
                 boolean isCaptioned = widestTitle == 1 && width > 2 && row.size() == width && isAllText(row);
                 List<List<Cell>> table = rows.subList(i, rows.size());
                 if (isSetOff
@@ -45,11 +45,11 @@ final class SheetHead {
     /** Whether the first row has the names of the columns; empty if both readings are plausible. */
     static Optional<Boolean> startsWithNames(List<List<Cell>> table) {
         List<Cell> first = table.get(0);
-        Cell corner = first.get(0);
+        Cell corner = first.getFirst();
         boolean mayBeTitle = first.size() == 1
                 && table.size() > 1
                 && table.get(1).size() > 1
-                && table.get(1).get(0).column() >= corner.column();
+                && table.get(1).getFirst().column() >= corner.column();
         if (mayBeTitle) {
             return Optional.empty();
         }

@@ -91,7 +91,7 @@ final class SheetSurvey {
                         columns.firstKey(),
                         firstRow,
                         columns.lastKey(),
-                        rows == 0 ? 0 : lastRow.get(0).row());
+                        rows == 0 ? 0 : lastRow.getFirst().row());
     }
 
     /** One for each column of the {@link #area}. */
@@ -116,7 +116,7 @@ final class SheetSurvey {
                 settings.range().firstRow() > 0 || !settings.header().orElse(true) ? 0 : SheetHead.countTitles(head);
         if (titles > 0) {
             guesses.add("titles above the table are left out (up to " + place + ", row "
-                    + head.get(titles - 1).get(0).row() + "); to override, set range");
+                    + head.get(titles - 1).getFirst().row() + "); to override, set range");
         }
         return head.subList(titles, head.size());
     }
@@ -125,7 +125,7 @@ final class SheetSurvey {
         if (table.isEmpty()) {
             return table;
         }
-        List<Cell> first = table.get(0);
+        List<Cell> first = table.getFirst();
         boolean hasHeader = settings.header()
                 .or(() -> SheetHead.startsWithNames(table))
                 .orElseThrow(
@@ -139,7 +139,7 @@ final class SheetSurvey {
             return table;
         }
         if (settings.header().isEmpty()) {
-            guesses.add("row " + first.get(0).row() + " names the columns; to override, set header = false");
+            guesses.add("row " + first.getFirst().row() + " names the columns; to override, set header = false");
         }
         for (Cell cell : first) {
             header.put(cell.column(), cell.text().replace("\0", "").strip());
@@ -164,11 +164,11 @@ final class SheetSurvey {
             List<Cell> row = known.hasNext() ? known.next() : rest.next();
             if (row.isEmpty()
                     || (previous > 0
-                            && row.get(0).row() > previous + 1
+                            && row.getFirst().row() > previous + 1
                             && settings.stopsAtEmpty().orElse(false))) {
                 return;
             }
-            previous = row.get(0).row();
+            previous = row.getFirst().row();
             footer.add(row);
             if (footer.size() > settings.skipFooter().orElse(0)) {
                 add(footer.remove());
@@ -177,11 +177,11 @@ final class SheetSurvey {
     }
 
     private void add(List<Cell> row) {
-        int number = row.get(0).row();
+        int number = row.getFirst().row();
         if (!possibleHeader.isEmpty() && row.stream().anyMatch(this::isFirstValueBelowText)) {
             askWhereTableEnds(possibleHeader);
         }
-        boolean followsGap = rows > 0 && number > lastRow.get(0).row() + 1;
+        boolean followsGap = rows > 0 && number > lastRow.getFirst().row() + 1;
         if (followsGap) {
             passGap(row);
         }
@@ -192,8 +192,8 @@ final class SheetSurvey {
         firstRow = Math.min(firstRow, number);
         lastRow = row;
         boolean isNote = row.size() == 1
-                && row.get(0).isText()
-                && row.get(0).text().strip().contains(" ");
+                && row.getFirst().isText()
+                && row.getFirst().text().strip().contains(" ");
         notes = isNote && rows > 0 && columns.size() > 1 ? notes + 1 : 0;
         lastButNotes = notes > 0 ? lastButNotes : row;
         rows++;
@@ -211,7 +211,7 @@ final class SheetSurvey {
         }
         if (!hasGap) {
             guesses.add("empty rows are left out (" + place + ", row "
-                    + (lastRow.get(0).row() + 1) + "); stop_at_empty = true ends the table there");
+                    + (lastRow.getFirst().row() + 1) + "); stop_at_empty = true ends the table there");
         }
         hasGap = true;
     }
@@ -221,7 +221,7 @@ final class SheetSurvey {
         long outside = row.stream()
                 .filter(cell -> cell.column() < columns.firstKey() || cell.column() > columns.lastKey())
                 .count();
-        return outside > 1 || (outside == 1 && row.get(0).column() != columns.firstKey());
+        return outside > 1 || (outside == 1 && row.getFirst().column() != columns.firstKey());
     }
 
     private boolean isFirstValueBelowText(Cell cell) {
@@ -246,8 +246,8 @@ final class SheetSurvey {
     private void requireNoTotals() {
         if (rows > 0
                 && settings.skipFooter().isEmpty()
-                && settings.range().lastRow() != lastRow.get(0).row()
-                && Cells.isLabelOfTotals(lastButNotes.get(0).text().strip())) {
+                && settings.range().lastRow() != lastRow.getFirst().row()
+                && Cells.isLabelOfTotals(lastButNotes.getFirst().text().strip())) {
             throw question(
                     lastButNotes,
                     "seems to be a row of totals; skip_footer = " + (notes + 1)
@@ -256,7 +256,7 @@ final class SheetSurvey {
     }
 
     private TableException question(List<Cell> row, String doubt) {
-        return new TableException(place + ", row " + row.get(0).row() + ": "
+        return new TableException(place + ", row " + row.getFirst().row() + ": "
                 + ColumnNames.shown(row.stream().map(Cell::text).toList()) + " " + doubt);
     }
 }

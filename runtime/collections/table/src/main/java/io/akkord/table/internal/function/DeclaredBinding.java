@@ -15,8 +15,10 @@ import java.util.Optional;
 public record DeclaredBinding(FunctionBinding function, String type) implements Binding {
     @Override
     public void bind(Workspace workspace) throws SQLException {
-        String spelled =
-                workspace.describe("SELECT " + Sql.cast("NULL", type)).get(0).type();
+        String spelled = workspace
+                .describe("SELECT " + Sql.cast("NULL", type))
+                .getFirst()
+                .type();
         BoundFunction.bind(function, Optional.of(SqlType.parse(spelled)), workspace);
     }
 }

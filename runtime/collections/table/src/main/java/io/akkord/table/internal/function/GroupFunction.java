@@ -46,7 +46,7 @@ public record GroupFunction(Portable<Operation> function, ClassToken key, ClassT
         }
         ToJava values = new ToJava();
         Function<List<@Nullable Object>, @Nullable Object> maker =
-                values.rowsAs(row.type(), List.copyOf(structs.get(0).keySet()));
+                values.rowsAs(row.type(), List.copyOf(structs.getFirst().keySet()));
         List<@Nullable Object> rows = new ArrayList<>(structs.size());
         structs.forEach(struct -> rows.add(maker.apply(new ArrayList<>(struct.values()))));
         Iterable<?> results = ((Operation2<Object, Object, Iterable<?>>) function.get())

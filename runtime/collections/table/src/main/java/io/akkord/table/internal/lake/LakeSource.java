@@ -34,7 +34,7 @@ public record LakeSource(String format, String location, List<Option> options)
             throw new TableException(format + "_scan reads one table; combine several with UNION ALL BY NAME");
         }
         LakeSource source =
-                new LakeSource(format, Storage.absolute(urls.get(0)).replaceFirst("(?<=.)/+$", ""), options);
+                new LakeSource(format, Storage.absolute(urls.getFirst()).replaceFirst("(?<=.)/+$", ""), options);
         Choice choice = source.choice();
         if (Stream.of(choice.version.filter(any -> format.equals(DELTA)), choice.time, choice.snapshot, choice.ref)
                         .filter(Optional::isPresent)

@@ -68,7 +68,7 @@ final class FineTimes {
             return rewrite(
                     syntax.build("a >= b AND a <= c", node.path("input"), node.path("lower"), node.path("upper")));
         } else if (type.matches("COMPARE_(NOT_)?IN") && hasTime(children)) {
-            JsonNode any = anyEquals(children.get(0), children.subList(1, children.size()));
+            JsonNode any = anyEquals(children.getFirst(), children.subList(1, children.size()));
             return rewrite(type.equals("COMPARE_IN") ? any : syntax.build("NOT a", any));
         } else if (type.equals("OPERATOR_COALESCE") && hasTime(children)) {
             return choose("coalesce", children);
@@ -101,7 +101,7 @@ final class FineTimes {
     private JsonNode anyEquals(JsonNode value, List<JsonNode> candidates) {
         int half = candidates.size() / 2;
         return half == 0
-                ? syntax.build("a = b", value, candidates.get(0))
+                ? syntax.build("a = b", value, candidates.getFirst())
                 : syntax.build(
                         "a OR b",
                         anyEquals(value, candidates.subList(0, half)),

@@ -15,7 +15,7 @@ final class AdaptedDefinitions {
         Set<Integer> fetched = new HashSet<>();
         for (Definition definition : definitions) {
             if (definition instanceof Definition.Select select && convertsFetchedRows(select)) {
-                fetched.add(select.tables().get(0).definition());
+                fetched.add(select.tables().getFirst().definition());
             }
         }
         List<Definition> adapted = new ArrayList<>();
@@ -36,6 +36,6 @@ final class AdaptedDefinitions {
     }
 
     private static boolean convertsFetchedRows(Definition.Select select) {
-        return select.tables().size() == 1 && select.tables().get(0).name().equals(DatabaseTexts.FETCHED);
+        return select.tables().size() == 1 && select.tables().getFirst().name().equals(DatabaseTexts.FETCHED);
     }
 }

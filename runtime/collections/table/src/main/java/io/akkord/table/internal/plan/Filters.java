@@ -66,21 +66,21 @@ record Filters(Dialect dialect, Scope scope, Map<Field, Column> columns, boolean
         return switch (type) {
             case "CONJUNCTION_AND" -> Filter.and(children.stream().map(this::of).toList());
             case "CONJUNCTION_OR" -> Filter.or(children.stream().map(this::of).toList());
-            case "COMPARE_IN" -> compare(children.get(0), Operator.EQUAL, children.subList(1, children.size()));
+            case "COMPARE_IN" -> compare(children.getFirst(), Operator.EQUAL, children.subList(1, children.size()));
             case "COMPARE_BETWEEN" ->
                 Filter.and(List.of(
                         compare(condition.path("input"), Operator.AT_LEAST, List.of(condition.path("lower"))),
                         compare(condition.path("input"), Operator.AT_MOST, List.of(condition.path("upper")))));
             case "OPERATOR_IS_NULL", "OPERATOR_IS_NOT_NULL" ->
-                column(children.get(0))
+                column(children.getFirst())
                         .<Filter>map(column -> new Filter.NullTest(column, type.equals("OPERATOR_IS_NULL")))
                         .orElse(Filter.ALL);
             case "COLUMN_REF" -> flag(condition, BigDecimal.ONE);
-            case "OPERATOR_NOT" -> flag(children.get(0), BigDecimal.ZERO);
+            case "OPERATOR_NOT" -> flag(children.getFirst(), BigDecimal.ZERO);
             default ->
                 Set.of("prefix", "starts_with").contains(Trees.function(condition))
                         ? compare(
-                                Trees.arguments(condition).get(0),
+                                Trees.arguments(condition).getFirst(),
                                 Operator.STARTS_WITH,
                                 Trees.arguments(condition).subList(1, 2))
                         : Filter.ALL;

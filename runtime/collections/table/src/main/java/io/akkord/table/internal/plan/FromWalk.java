@@ -106,7 +106,7 @@ record FromWalk(QueryWalk query, Scope scope) {
         String sql = "(VALUES " + Sql.list(rows, row -> "(" + Sql.list(row, Expression::sql) + ")") + ")";
         return Fragment.constant(
                 Expression.around(sql, rows.stream().flatMap(List::stream).toList()),
-                fresh(rows.get(0).size()),
+                fresh(rows.getFirst().size()),
                 rows.size());
     }
 

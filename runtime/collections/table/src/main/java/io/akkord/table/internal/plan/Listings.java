@@ -34,7 +34,7 @@ final class Listings implements AutoCloseable {
     /** @param bindings of the query, whose time zone holds for the conditions on partition keys */
     void openDeferred(long partitionBytes, List<Binding> bindings) throws SQLException, IOException {
         for (int i = 0; i < current.size(); i++) {
-            if (current.get(i).partitions().get(0) instanceof PrunableSource.Deferred deferred) {
+            if (current.get(i).partitions().getFirst() instanceof PrunableSource.Deferred deferred) {
                 if (workspace == null) {
                     workspace = Workspace.open();
                     for (Binding binding : bindings) {

@@ -55,7 +55,7 @@ final class MeasuredGraph {
     }
 
     <P> List<Task<P>> last(Plan plan, Sink<P> sink) {
-        return tasks(plan, plan.stages().get(plan.stages().size() - 1), sink, false);
+        return tasks(plan, plan.stages().getLast(), sink, false);
     }
 
     @SuppressWarnings("unchecked") // The sink and the flag decide what the operation returns.
@@ -79,7 +79,7 @@ final class MeasuredGraph {
                 }
             }
             if (!context.request().bindings().isEmpty()) {
-                lists.add(listOf(Task.part(sources.get(0), QueryContext.BINDINGS)));
+                lists.add(listOf(Task.part(sources.getFirst(), QueryContext.BINDINGS)));
             }
             return (Task<R>) Task.combine(operation, Parts.concat(lists), Task.literal(task));
         });
@@ -118,7 +118,7 @@ final class MeasuredGraph {
             return Parts.concat(slice.bucketNumbers()
                     .mapToObj(bucket -> some.size() == writers.size()
                             ? buckets.get(bucket)
-                            : Parts.ranges(some, bucket + 1, 1).get(0))
+                            : Parts.ranges(some, bucket + 1, 1).getFirst())
                     .toList());
         };
     }
@@ -129,7 +129,7 @@ final class MeasuredGraph {
         }
         QueryContext.Leaf leaf = leaf(origin);
         return leaf.isLiteral()
-                ? Task.part(sources.get(0), leaf.first() + number)
+                ? Task.part(sources.getFirst(), leaf.first() + number)
                 : Task.part(sources.get(leaf.first() + number), 1);
     }
 

@@ -51,7 +51,7 @@ public record Replanning(
     @SuppressWarnings("unchecked") // A task only gives values.
     public Task<Object> apply(List<Object> firstParts, List<Task<Parts<Object>>> results)
             throws SQLException, IOException {
-        QueryContext context = (QueryContext) firstParts.get(0);
+        QueryContext context = (QueryContext) firstParts.getFirst();
         Adaptation adaptation = context.adaptation().orElseThrow();
         MeasuredGraph graph =
                 new MeasuredGraph(context, results.subList(0, results.size() - givenTasks()), byStage(results));

@@ -123,15 +123,15 @@ public final class SkippedRows {
     }
 
     SkipSettings settings() {
-        return partitionsOf(listing).get(0).settings();
+        return partitionsOf(listing).getFirst().settings();
     }
 
     /** Lines for the user; none if nothing is skipped. */
     public List<String> reports() {
         List<String> lines = new ArrayList<>();
         if (count > 0) {
-            RejectsPartition.Range range = rejects.get(0).ranges().get(0);
-            Reject first = range.kept().get(0);
+            RejectsPartition.Range range = rejects.getFirst().ranges().getFirst();
+            Reject first = range.kept().getFirst();
             lines.add(REPORT
                     + "%s of %s, listed in the table %s; the first is %s, row %s: %s"
                             .formatted(

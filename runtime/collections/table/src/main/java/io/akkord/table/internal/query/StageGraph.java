@@ -50,7 +50,7 @@ final class StageGraph {
     }
 
     <R> List<Task<R>> into(Sink<R> sink) {
-        return tasks(plan.stages().get(plan.stages().size() - 1), sink);
+        return tasks(plan.stages().getLast(), sink);
     }
 
     private <R> List<Task<R>> tasks(Stage stage, Sink<R> sink) {

@@ -56,8 +56,8 @@ public final class JoinRewrites {
         }
         Fragment values = measuredIfSmall(left, right);
         return isWorthDividing(left, values)
-                        && isScalar(stages.types(values, join.rightKeys()).get(0))
-                ? in(left, values, join.keys().get(0), answer)
+                        && isScalar(stages.types(values, join.rightKeys()).getFirst())
+                ? in(left, values, join.keys().getFirst(), answer)
                 : marked(left, values, join, answer);
     }
 

@@ -78,7 +78,7 @@ final class RunningWindows {
                 && (COMBINED.containsKey(function)
                         || VARIANCES.contains(function)
                         || (AVERAGES.contains(function)
-                                && argumentTypes.get().get(0).matches(".*INT|INTEGER|DOUBLE|DECIMAL.*")));
+                                && argumentTypes.get().getFirst().matches(".*INT|INTEGER|DOUBLE|DECIMAL.*")));
     }
 
     private static boolean adjoins(WindowCall.Bound bound, int neighbour) {
@@ -127,7 +127,7 @@ final class RunningWindows {
     /** The first tiles have one row more than the others. The local call only checks the argument. */
     private String tile(WindowCall call) {
         String all = summaries.total(Extent.ALL, ROWS);
-        String tiles = "(" + call.arguments().get(0).sql() + ")";
+        String tiles = "(" + call.arguments().getFirst().sql() + ")";
         return "CASE WHEN %4$s > 0 THEN 1 + CASE WHEN %1$s < %3$s * (%2$s + 1) THEN %1$s // (%2$s + 1) ELSE (%1$s - %3$s) // %2$s END END"
                 .formatted(
                         "(" + shifted("row_number()", rowOrder) + " - 1)",
@@ -146,7 +146,7 @@ final class RunningWindows {
 
     /** The engine divides with more digits than a DOUBLE has, so it is given the state, in which a decimal is unscaled. */
     private String average(WindowCall call) {
-        String type = stages.types(rows, call.arguments()).get(0);
+        String type = stages.types(rows, call.arguments()).getFirst();
         String sum = "coalesce(" + running("sum", call) + ", 0)";
         String value = type.startsWith("DECIMAL") ? "replace(" + sum + "::VARCHAR, '.', '')::HUGEINT" : sum;
         return "finalize(to_aggregate_state({'count': %s, 'value': %s}, 'avg', [%s]))"

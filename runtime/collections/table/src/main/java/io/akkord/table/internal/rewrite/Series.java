@@ -34,7 +34,7 @@ public record Series(long start, long step, long count, boolean isTimestamp) {
         String start = arguments.size() == 1 ? "0::BIGINT" : arguments.get(0).sql();
         String end = arguments.get(arguments.size() == 1 ? 0 : 1).sql();
         String step = arguments.size() == 3 ? arguments.get(2).sql() : "1";
-        String type = dialect.types("SELECT " + start).get(0);
+        String type = dialect.types("SELECT " + start).getFirst();
         boolean isTimestamp = type.equals("TIMESTAMP");
         if (!isTimestamp && !type.equals("BIGINT")) {
             return Optional.empty();
@@ -88,7 +88,7 @@ public record Series(long start, long step, long count, boolean isTimestamp) {
         String number = "%s::BIGINT + least(%s, %s) * %s::BIGINT"
                 .formatted(Sql.text(start), index.sql(), count - 1, Sql.text(step));
         Map<Field, Expression> values = new LinkedHashMap<>();
-        values.put(fields.get(0), Expression.text(isTimestamp ? "make_timestamp(" + number + ")" : number));
+        values.put(fields.getFirst(), Expression.text(isTimestamp ? "make_timestamp(" + number + ")" : number));
         fields.stream().skip(1).forEach(ordinality -> values.put(ordinality, Expression.text(index.sql() + " + 1")));
         return Fragment.constant(Expression.text("range(" + slice + ")"), List.of(offset), (double) count)
                 .spread(slices.spread())

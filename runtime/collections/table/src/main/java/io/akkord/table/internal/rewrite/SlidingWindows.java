@@ -98,7 +98,7 @@ final class SlidingWindows {
         if (!call.is(Trait.IGNORES_NULLS)) {
             return Stream.of(rows);
         }
-        String value = "(" + call.arguments().get(0).sql() + ")";
+        String value = "(" + call.arguments().getFirst().sql() + ")";
         String place = "count" + value + " OVER (" + SortKey.clause(byPosition()) + ")";
         return Stream.of(rows, value + " IS NOT NULL AND " + nearAnEnd(place, value, reach(call)));
     }

@@ -53,7 +53,7 @@ public final class Windows {
         }
         for (List<WindowCall> same : groups(calls, WindowCall.Over::keys)) {
             rows = withSameKeys(
-                    same.get(0).over().keys().isEmpty() ? Ranges.measuredIfStored(stages, rows) : rows, same);
+                    same.getFirst().over().keys().isEmpty() ? Ranges.measuredIfStored(stages, rows) : rows, same);
         }
         return rows;
     }
@@ -79,7 +79,7 @@ public final class Windows {
     }
 
     private Fragment withSameKeys(Fragment input, List<WindowCall> calls) {
-        List<Expression> keys = calls.get(0).over().keys();
+        List<Expression> keys = calls.getFirst().over().keys();
         if (!input.spread().keepsTogether(keys) && Ranges.count(stages, input) > 1) {
             if (keys.isEmpty() && calls.stream().allMatch(call -> canSpread(input, call))) {
                 return withoutKeys(input, calls);
@@ -134,7 +134,7 @@ public final class Windows {
     }
 
     private Fragment withSameOrder(Fragment input, List<WindowCall> calls) {
-        List<SortKey> order = calls.get(0).over().order();
+        List<SortKey> order = calls.getFirst().over().order();
         Fragment ranges = order.isEmpty() ? input : Ranges.exchange(stages, input, order, Ranges.count(stages, input));
         Map<Boolean, List<WindowCall>> bySliding =
                 calls.stream().collect(Collectors.groupingBy(SlidingWindows::supports));

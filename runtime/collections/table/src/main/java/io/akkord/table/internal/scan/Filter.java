@@ -39,14 +39,14 @@ public sealed interface Filter {
     static Filter and(List<Filter> terms) {
         List<Filter> left =
                 terms.stream().filter(term -> !term.equals(ALL)).distinct().toList();
-        return left.size() == 1 ? left.get(0) : new And(left);
+        return left.size() == 1 ? left.getFirst() : new And(left);
     }
 
     static Filter or(List<Filter> terms) {
         if (terms.contains(ALL)) {
             return ALL;
         }
-        return terms.size() == 1 ? terms.get(0) : new Or(List.copyOf(terms));
+        return terms.size() == 1 ? terms.getFirst() : new Or(List.copyOf(terms));
     }
 
     record And(List<Filter> terms) implements Filter {

@@ -18,7 +18,7 @@ public record StageSizes(long bytes, long rowsOfLargestWriter, List<List<Run>> b
     private static final double LARGE_BUCKET = 1.2;
 
     public static StageSizes of(List<TaskMetrics> tasks) {
-        int count = tasks.get(0).rows().size();
+        int count = tasks.getFirst().rows().size();
         long mean = tasks.stream().mapToLong(TaskMetrics::rowsWritten).sum() / count;
         List<List<Run>> buckets = new ArrayList<>();
         for (int bucket = 0; bucket < count; bucket++) {
@@ -59,8 +59,8 @@ public record StageSizes(long bytes, long rowsOfLargestWriter, List<List<Run>> b
     }
 
     public int writers() {
-        List<Run> runs = buckets.get(0);
-        return runs.get(runs.size() - 1).endWriter();
+        List<Run> runs = buckets.getFirst();
+        return runs.getLast().endWriter();
     }
 
     private static long rowsOf(List<Run> runs) {

@@ -243,8 +243,8 @@ final class Catalog implements AutoCloseable {
         query.views.forEach((name, view) -> inputs.put(name, resolve(view)));
         macrosCalledBy(query.sql).forEach(this::resolveMacro);
         List<Integer> used = SqlScript.placeholders(query.sql);
-        if (!used.isEmpty() && used.get(used.size() - 1) >= query.values.size()) {
-            throw new TableException("{" + used.get(used.size() - 1) + "} has no value");
+        if (!used.isEmpty() && used.getLast() >= query.values.size()) {
+            throw new TableException("{" + used.getLast() + "} has no value");
         }
         return withResolvedMacros.sql(
                 SqlScript.replace(query.sql, number -> "{" + used.indexOf(number) + "}"),

@@ -173,7 +173,7 @@ final class DeltaStatement {
         expectEnd();
         TableWriter writer = query.apply("FROM " + source)
                 .write()
-                .merge(keys.get(0), keys.subList(1, keys.size()).toArray(String[]::new));
+                .merge(keys.getFirst(), keys.subList(1, keys.size()).toArray(String[]::new));
         return report((evolves ? writer.mergeSchema() : writer).delta(url));
     }
 

@@ -61,7 +61,7 @@ public record Batch(List<List<@Nullable Object>> rows, Size size) {
     /** All in one. The sizes are added first, so that too large a result is never in one place. */
     public static Task<Batch> joined(List<Task<Batch>> batches) {
         if (batches.size() == 1) {
-            return batches.get(0);
+            return batches.getFirst();
         }
         List<Task<Size>> sizes =
                 batches.stream().map(batch -> batch.map(Batch::size)).toList();

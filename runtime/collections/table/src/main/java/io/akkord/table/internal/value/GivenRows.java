@@ -42,7 +42,9 @@ public record GivenRows(String lines) implements Partition {
     public static Partition stored(List<Column> columns, List<?> records) throws SQLException, IOException {
         try (Workspace workspace = Workspace.open()) {
             return Rows.of(
-                    workspace, of(records, columns, Long.MAX_VALUE).get(0).open(workspace, columns, Set.of()), columns);
+                    workspace,
+                    of(records, columns, Long.MAX_VALUE).getFirst().open(workspace, columns, Set.of()),
+                    columns);
         }
     }
 

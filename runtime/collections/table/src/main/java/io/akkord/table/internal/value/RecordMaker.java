@@ -46,7 +46,7 @@ final class RecordMaker {
             throw new TableException(
                     JavaTypes.nameOf(component) + " may be any of the columns " + alike + "; rename or drop one");
         }
-        return names.indexOf(alike.get(0));
+        return names.indexOf(alike.getFirst());
     }
 
     Object make(List<?> row) {

@@ -27,8 +27,8 @@ public record RecordSink<T>(ClassToken type) implements Sink<List<T>> {
         return List.copyOf(workspace.query(FromEngine.select(workspace, select, types, ""), row -> {
             Object made = maker.apply(FromEngine.row(row, types));
             if (made == null) {
-                throw new TableException(
-                        "column " + Sql.name(columns.get(0).name()) + " has a NULL; filter it out, or use a record");
+                throw new TableException("column " + Sql.name(columns.getFirst().name())
+                        + " has a NULL; filter it out, or use a record");
             }
             workspace.produced(1);
             return (T) made;

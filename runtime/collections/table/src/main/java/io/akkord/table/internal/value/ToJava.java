@@ -53,7 +53,7 @@ public final class ToJava {
             throw new TableException(type.getSimpleName() + " is not a record, and the table has " + names.size()
                     + " columns; use a record, or select one column");
         }
-        return row -> convert(row.get(0), type, names.get(0));
+        return row -> convert(row.getFirst(), type, names.getFirst());
     }
 
     /** @throws TableException if the type does not hold the value */

@@ -149,7 +149,7 @@ public final class TypeInference {
             throw new TableException(
                     place + " mixes " + Sql.list(types, Class::getSimpleName) + "; use values of one type");
         }
-        return types.isEmpty() ? Object.class : types.get(0);
+        return types.isEmpty() ? Object.class : types.getFirst();
     }
 
     private static Class<?> typeOf(Object value) {

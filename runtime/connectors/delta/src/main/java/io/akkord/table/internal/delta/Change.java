@@ -105,7 +105,7 @@ public record Change(
                 spellings.getOrDefault(instantOf(copy.partitionValues().getOrDefault(key, "")), List.of());
         return texts.isEmpty() || texts.stream().anyMatch(text -> text.endsWith("Z"))
                 ? copy
-                : copy.withPartitionValue(key, texts.get(0));
+                : copy.withPartitionValue(key, texts.getFirst());
     }
 
     private static String instantOf(String text) {

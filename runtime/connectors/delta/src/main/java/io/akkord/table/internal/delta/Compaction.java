@@ -31,7 +31,8 @@ public final class Compaction {
         }
         return partitions.values().stream()
                 .flatMap(files -> pack(files, fileBytes).stream())
-                .filter(group -> group.size() > 1 || group.get(0).deletions().isPresent())
+                .filter(group ->
+                        group.size() > 1 || group.getFirst().deletions().isPresent())
                 .toList();
     }
 

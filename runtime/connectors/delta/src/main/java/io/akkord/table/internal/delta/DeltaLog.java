@@ -177,7 +177,7 @@ final class DeltaLog {
         }
         int next = commits.indexOf(chosen) + 1;
         return isWrittenAfter(chosen, time)
-                ? !isWrittenAfter(commits.get(0), time)
+                ? !isWrittenAfter(commits.getFirst(), time)
                 : next < commits.size() && !isWrittenAfter(commits.get(next), time);
     }
 

@@ -116,11 +116,11 @@ final class RowRemoval {
                                         + keyList + ", count(*) AS \"#rows\" FROM source GROUP BY ALL)",
                                 Map.of("source", source),
                                 List.of()))
-                .get(0);
-        if (row.get(0) != null) {
+                .getFirst();
+        if (row.getFirst() != null) {
             throw new TableException(
                     "Several rows for the Delta table " + scan.location() + " have the key " + Names.of(keys) + " = ["
-                            + row.get(0) + "], so it is unclear which one is to stay; drop the duplicates first");
+                            + row.getFirst() + "], so it is unclear which one is to stay; drop the duplicates first");
         }
         List<String> terms = new ArrayList<>(List.of("true"));
         for (int i = 0; i < ordered.size(); i++) {

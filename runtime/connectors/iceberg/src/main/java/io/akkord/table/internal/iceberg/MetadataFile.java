@@ -49,7 +49,7 @@ record MetadataFile(String url, TableMetadata metadata, List<String> guesses) {
                                     .orElse(
                                             " is not an Iceberg table: it has no metadata directory with a numbered metadata.json file"));
         }
-        StoredFile last = files.get(0);
+        StoredFile last = files.getFirst();
         TableMetadata metadata = read(last.url(), storage);
         requireUnrivalled(files, metadata, storage);
         // A table without a catalog commits by creating the file with the next number.
@@ -65,7 +65,7 @@ record MetadataFile(String url, TableMetadata metadata, List<String> guesses) {
 
     /** Looks at both ends of the files that are not known to precede the last one. */
     private static void requireUnrivalled(List<StoredFile> files, TableMetadata metadata, Storage storage) {
-        StoredFile last = files.get(0);
+        StoredFile last = files.getFirst();
         Set<String> earlier = metadata.previousFiles().stream()
                 .map(entry -> entry.file().replaceFirst("(?s).*/", ""))
                 .collect(Collectors.toSet());
@@ -75,7 +75,7 @@ record MetadataFile(String url, TableMetadata metadata, List<String> guesses) {
                 .toList();
         for (int i = 0; i < others.size(); i++) {
             StoredFile other = others.get(i);
-            boolean isAtEnd = i == 0 || number(other) == number(others.get(others.size() - 1));
+            boolean isAtEnd = i == 0 || number(other) == number(others.getLast());
             if (number(other) == number(last)
                     || (isAtEnd && read(other.url(), storage).lastUpdatedMillis() > metadata.lastUpdatedMillis())) {
                 throw new TableException("Only the catalog knows whether " + last.url() + " or " + other.name()

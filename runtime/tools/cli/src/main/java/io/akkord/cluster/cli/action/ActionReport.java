@@ -97,7 +97,7 @@ public record ActionReport(boolean dryRun, List<Entry> entries) {
         for (Outcome outcome : Outcome.values()) {
             List<Entry> some = with(outcome);
             String example = outcome == Outcome.UNCHANGED && !some.isEmpty()
-                    ? "  (for example, " + some.get(0).reason() + ")"
+                    ? "  (for example, " + some.getFirst().reason() + ")"
                     : "";
             lines.add(String.format(
                     Locale.ROOT, "%-10s %,d%s", outcome.name().toLowerCase(Locale.ROOT), some.size(), example));

@@ -205,13 +205,13 @@ public final class GraphActions {
             throw new GraphRejectedException("the graph waits for this signal as " + String.join(" and as ", types)
                     + "; specify the type of its value");
         }
-        if (types.get(0).matches("java\\.util\\.\\w*(List|Set|Map|Collection|Queue|Deque|Optional)")) {
+        if (types.getFirst().matches("java\\.util\\.\\w*(List|Set|Map|Collection|Queue|Deque|Optional)")) {
             throw new GraphRejectedException(
-                    "the graph waits for a " + types.get(0) + ", whose element type is not known. If it expects"
+                    "the graph waits for a " + types.getFirst() + ", whose element type is not known. If it expects"
                             + " strings, booleans, Integers, Doubles, lists and maps as they are parsed from"
                             + " JSON, confirm that by specifying the type");
         }
-        return types.get(0);
+        return types.getFirst();
     }
 
     private static void requireOpen(GraphSummary graph) {

@@ -63,9 +63,9 @@ public final class CommandGroup {
     /** The command line of the group with what these words need: the member that the first of them names, or else all. */
     public CommandLine line(List<String> words) {
         CommandLine line = new CommandLine(command);
-        Supplier<?> named = words.isEmpty() ? null : members.get(words.get(0));
+        Supplier<?> named = words.isEmpty() ? null : members.get(words.getFirst());
         if (named != null) {
-            add(line, words.get(0), named, words.subList(1, words.size()));
+            add(line, words.getFirst(), named, words.subList(1, words.size()));
         } else {
             members.forEach((name, member) -> add(line, name, member, List.of()));
         }

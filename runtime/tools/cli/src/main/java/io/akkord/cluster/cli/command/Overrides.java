@@ -75,7 +75,7 @@ final class Overrides {
 
     /** A key that no library knows may still be a variable of the user's. */
     private static boolean isStray(String key, String allSettings) {
-        String first = ConfigUtil.splitPath(key).get(0);
+        String first = ConfigUtil.splitPath(key).getFirst();
         return !ConfigFactory.defaultReference().root().containsKey(first)
                 && !allSettings.contains("${" + first)
                 && !allSettings.contains("${?" + first);

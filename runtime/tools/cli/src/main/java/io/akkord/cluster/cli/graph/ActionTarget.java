@@ -78,7 +78,7 @@ final class ActionTarget {
                     ? matches(access).stream().filter(filter::namesStateOf).toList()
                     : List.of(Answers.summary(access, graph));
             if (isSingle) {
-                StatusView.print(action.prepare(operator, graphs.get(0)).get(), cluster.json(), context.terminal());
+                StatusView.print(action.prepare(operator, graphs.getFirst()).get(), cluster.json(), context.terminal());
                 return ExitCode.OK;
             }
             ActionReport report = ActionReport.of(operator, action, graphs, dryRun);

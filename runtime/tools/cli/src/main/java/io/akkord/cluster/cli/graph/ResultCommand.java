@@ -75,7 +75,7 @@ public final class ResultCommand implements Callable<Integer> {
             return key.isEmpty()
                     ? Answers.within(handle.result(), timeout.toNanos())
                     : Collections.singletonMap(
-                            key.get(0), Answers.within(handle.result(key.get(0)), timeout.toNanos()));
+                            key.getFirst(), Answers.within(handle.result(key.getFirst()), timeout.toNanos()));
         } catch (TimeoutException e) {
             throw new TimeoutException("the result is not available after " + timeout.toSeconds()
                     + " s. Wait for it with: akkord wait " + graph.id());

@@ -40,7 +40,7 @@ public record ClusterBackupSource(Session session, ClusterAdmin admin) implement
                 .filter(round -> round.state().isFinal())
                 .map(GraphStatus::id)
                 .toList();
-        return StreamFigures.of(session, rounds).stateWith(rounds.get(rounds.size() - 1)) + " "
+        return StreamFigures.of(session, rounds).stateWith(rounds.getLast()) + " "
                 + StreamDetails.of(session, rounds).takeover() + " " + stopped;
     }
 

@@ -132,7 +132,7 @@ public final class DiffCommand implements Callable<Integer> {
                     .put("firstOutcome", one.outcome())
                     .put("secondOutcome", two.outcome());
             if (!difference.isSame()) {
-                summary.put("firstDifference", difference.tasks().get(0).key());
+                summary.put("firstDifference", difference.tasks().getFirst().key());
             }
             context.terminal().data(summary);
         }
@@ -144,7 +144,7 @@ public final class DiffCommand implements Callable<Integer> {
                         difference.isSame()
                                 ? "The same results"
                                 : difference.tasks().size() + " tasks differ, the first is "
-                                        + difference.tasks().get(0).key() + ",",
+                                        + difference.tasks().getFirst().key() + ",",
                         difference.matched(),
                         difference.moved(),
                         one.wallMillis(),

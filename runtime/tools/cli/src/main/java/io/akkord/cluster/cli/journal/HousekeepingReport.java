@@ -49,7 +49,7 @@ final class HousekeepingReport {
         if (!plan.unknownFolders().isEmpty()) {
             terminal.say("Kept " + HumanFormat.count(plan.unknownFolders().size(), "directory", "directories")
                     + " of stored results that this journal does not know, such as "
-                    + plan.unknownFolders().get(0) + "; delete them by hand if no other cluster uses them");
+                    + plan.unknownFolders().getFirst() + "; delete them by hand if no other cluster uses them");
         }
     }
 

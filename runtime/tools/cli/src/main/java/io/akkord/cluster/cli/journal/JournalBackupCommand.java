@@ -126,7 +126,7 @@ final class JournalBackupCommand implements Callable<Integer> {
         if (!report.missing().isEmpty()) {
             terminal.error(HumanFormat.count(report.missing().size(), "stored result is", "stored results are")
                     + " left out because the coordinator has no intact copy, starting with the result of "
-                    + report.missing().get(0) + "; check that all nodes share akkord.storage.checkpoints");
+                    + report.missing().getFirst() + "; check that all nodes share akkord.storage.checkpoints");
         }
     }
 
@@ -136,7 +136,7 @@ final class JournalBackupCommand implements Callable<Integer> {
                     .error(
                             "the backup lacks the sent code of " + HumanFormat.count(graphs.size(), "graph")
                                     + ", the first being "
-                                    + graphs.get(0)
+                                    + graphs.getFirst()
                                     + ". The coordinator does not have it intact; run the program again, which sends it, or delete these graphs");
         }
     }

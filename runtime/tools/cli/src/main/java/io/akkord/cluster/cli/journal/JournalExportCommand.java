@@ -103,6 +103,7 @@ final class JournalExportCommand implements Callable<Integer> {
         context.terminal()
                 .say("Left out: " + results.size() + " of " + (results.size() + taken) + " stored results, which "
                         + options.checkpoints(graph.name()) + " does not have intact. The first is the result of "
-                        + results.get(0) + ". If they are elsewhere, specify the coordinator's --conf or --directory");
+                        + results.getFirst()
+                        + ". If they are elsewhere, specify the coordinator's --conf or --directory");
     }
 }

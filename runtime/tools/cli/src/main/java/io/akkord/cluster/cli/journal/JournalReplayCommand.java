@@ -106,7 +106,7 @@ final class JournalReplayCommand implements Callable<Integer> {
     }
 
     private static long last(List<StoredEvent<GraphEvent>> events) {
-        return events.isEmpty() ? 0 : events.get(events.size() - 1).number();
+        return events.isEmpty() ? 0 : events.getLast().number();
     }
 
     private void print(
@@ -116,7 +116,7 @@ final class JournalReplayCommand implements Callable<Integer> {
             boolean equal) {
         Terminal terminal = context.terminal();
         long end = last(events);
-        long millis = end == 0 ? 0 : events.get(events.size() - 1).wallMillis();
+        long millis = end == 0 ? 0 : events.getLast().wallMillis();
         if (options.json()) {
             terminal.data(StatusView.counts(status)
                     .put("at", end)

@@ -59,7 +59,7 @@ final class Analyses {
             return refused("the graph has more than " + MOST_SIMULATED + " tasks, which takes too long for a page;"
                     + " run \"akkord simulate from-journal " + run.id() + " --workers N\"");
         }
-        if (run.events(0, run.history().firstEvent()).get(0).event() instanceof GraphEvent.ResultsCarried) {
+        if (run.events(0, run.history().firstEvent()).getFirst().event() instanceof GraphEvent.ResultsCarried) {
             return refused("the first events of the graph were deleted; raise akkord.journal.keep-events");
         }
         try {

@@ -113,7 +113,7 @@ final class Measurements {
 
     private static Json series(List<Sample> own) {
         return Json.object()
-                .put("node", own.get(0).node())
+                .put("node", own.getFirst().node())
                 .put("millis", peaks(own, Sample::millis))
                 .put("busySlots", peaks(own, Sample::busySlots))
                 .put("cpuPercent", peaks(own, Sample::cpuPercent))

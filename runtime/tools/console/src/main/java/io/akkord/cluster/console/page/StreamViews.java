@@ -72,9 +72,7 @@ final class StreamViews {
         }
         Known now = known.get(name);
         return now == null
-                ? Json.object()
-                        .put("name", name)
-                        .put("state", rounds.get(rounds.size() - 1).word())
+                ? Json.object().put("name", name).put("state", rounds.getLast().word())
                 : now.entry().json();
     }
 

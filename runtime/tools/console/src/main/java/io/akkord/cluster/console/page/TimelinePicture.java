@@ -69,7 +69,7 @@ final class TimelinePicture {
 
     /** Eight numbers each. */
     private List<Number> bars(long from, long to) {
-        int steps = Math.max(1, Math.min(MOST_STEPS, MOST_CELLS / Math.max(1, lanes.size())));
+        int steps = Math.clamp(MOST_CELLS / Math.max(1, lanes.size()), 1, MOST_STEPS);
         List<Number> bars = new ArrayList<>();
         for (Bars.Bar bar : Bars.of(history.runs(), from, to, steps)) {
             Runs.Run first = bar.first();

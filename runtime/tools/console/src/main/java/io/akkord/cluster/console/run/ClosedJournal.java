@@ -60,7 +60,7 @@ public final class ClosedJournal implements GraphSource {
 
     @Override
     public Optional<StreamListEntry> stream(String name, List<GraphStatus> rounds) {
-        GraphStatus newest = rounds.get(rounds.size() - 1);
+        GraphStatus newest = rounds.getLast();
         Optional<GraphId> completed = rounds.stream()
                 .filter(round -> round.state() == GraphStatus.State.COMPLETED)
                 .map(GraphStatus::id)

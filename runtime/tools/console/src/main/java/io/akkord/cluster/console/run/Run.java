@@ -55,7 +55,7 @@ public final class Run {
 
     /** Whether there is nothing but the record of a deletion. */
     boolean isEmpty() {
-        return events.isEmpty() || events.get(events.size() - 1).event() instanceof GraphEvent.GraphPruned;
+        return events.isEmpty() || events.getLast().event() instanceof GraphEvent.GraphPruned;
     }
 
     public GraphId id() {

@@ -26,7 +26,7 @@ final class Meters {
 
     void counter(String name, String help, DoubleSupplier value, String... labels) {
         counted.add(value);
-        FunctionCounter.builder(name, counted.get(counted.size() - 1), DoubleSupplier::getAsDouble)
+        FunctionCounter.builder(name, counted.getLast(), DoubleSupplier::getAsDouble)
                 .description(help)
                 .tags(labels)
                 .register(registry);

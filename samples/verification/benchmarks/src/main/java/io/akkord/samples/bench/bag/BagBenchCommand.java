@@ -112,7 +112,7 @@ public final class BagBenchCommand implements Callable<Integer> {
         List<Double> runs = bench.time(1, () -> answers.add(count.get()));
         boolean right = answers.stream().allMatch(expected::equals);
         double seconds = Medians.of(runs);
-        long value = answers.get(0).stream().mapToLong(Pair::second).sum();
+        long value = answers.getFirst().stream().mapToLong(Pair::second).sum();
         terminal.say(DataBench.line(way, seconds, right));
         run.print(
                 terminal,

@@ -106,7 +106,7 @@ public final class StandInsCommand implements Callable<Integer> {
             // The graphs are compiled first, because the stand-ins share this JVM and its garbage collector.
             List<GraphHandle<Long>> submitted =
                     Stream.generate(() -> session.submit(work)).limit(graphs).toList();
-            submitted.get(0).status().toCompletableFuture().join();
+            submitted.getFirst().status().toCompletableFuture().join();
             standIns.start(cluster.address(), workers, slots, Duration.ofMillis(taskMillis));
 
             TimeUnit.SECONDS.sleep(warmSeconds);

@@ -61,6 +61,6 @@ public final class BagExchange implements ExchangeCase {
     }
 
     public static Tally only(List<Tally> tallies) {
-        return tallies.get(0);
+        return tallies.getFirst();
     }
 }

@@ -29,7 +29,7 @@ public final class TableExchange implements ExchangeCase {
                     .query(
                             "SELECT sum(n)::BIGINT, sum(total)::BIGINT, count(middle) FROM (" + select + ")",
                             row -> new Tally(row.getLong(1), row.getLong(2), row.getLong(3)))
-                    .get(0);
+                    .getFirst();
         }
     }
 

@@ -137,7 +137,7 @@ public final class InferenceBenchCommand implements Callable<Integer> {
 
     private static List<Integer> classify(ImageModel<List<Label>> classifier, Session session, String folder) {
         return classifier.predict(Images.in(session).read(folder)).toList().stream()
-                .map(result -> Objects.requireNonNull(result.value()).get(0))
+                .map(result -> Objects.requireNonNull(result.value()).getFirst())
                 .map(label -> Integer.valueOf(label.name()))
                 .toList();
     }

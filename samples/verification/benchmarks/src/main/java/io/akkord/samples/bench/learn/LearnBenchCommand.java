@@ -163,7 +163,7 @@ public final class LearnBenchCommand implements Callable<Integer> {
                                         what.name(), seconds, Map.of("value", accuracy, "recall", recall), terminal))
                         .put("runs", runs)
                         .put("cpuSecondsHere", processor)
-                        .put("rows", splits.get(0).training().count())
+                        .put("rows", splits.getFirst().training().count())
                         .put("workers", bench.workers())
                         .put("load", Load.average()));
     }

@@ -95,7 +95,7 @@ final class SharedCluster implements AutoCloseable {
     }
 
     long pidOfOneWorker() {
-        return processes.workers().get(0).pid();
+        return processes.workers().getFirst().pid();
     }
 
     @Override

@@ -29,7 +29,7 @@ final class UrgentCase {
             long accepted = System.currentTimeMillis();
             Sleepers.openGateBeside(ordinaryLog);
             urgent.await();
-            long began = Starts.read(urgentLog).millis().get(0);
+            long began = Starts.read(urgentLog).millis().getFirst();
             return Starts.read(ordinaryLog).countIn(new Starts.Period(accepted, began));
         }
     }

@@ -89,10 +89,10 @@ public final class DeltaBenchCommand implements Callable<Integer> {
                             .write()
                             .merge("id")
                             .delta(copies.get(commits.size()))));
-            double value = tables.sql(CHECKSUM + "{0}", tables.delta(copies.get(0)))
+            double value = tables.sql(CHECKSUM + "{0}", tables.delta(copies.getFirst()))
                     .toList(Double.class)
-                    .get(0);
-            return report(data, commits.get(0), seconds, value, theirs) ? ExitCode.OK : ExitCode.FAILED;
+                    .getFirst();
+            return report(data, commits.getFirst(), seconds, value, theirs) ? ExitCode.OK : ExitCode.FAILED;
         }
     }
 
@@ -140,12 +140,12 @@ public final class DeltaBenchCommand implements Callable<Integer> {
             plain.view("orders", data.resolve("orders"));
             plain.view("changes", data.resolve("changes"));
             Object expected = plain.rows(CHECKSUM + "(FROM orders ANTI JOIN changes USING (id) UNION ALL FROM changes)")
-                    .get(0)
-                    .get(0);
+                    .getFirst()
+                    .getFirst();
             List<?> files = plain.rows(
                             "SELECT count(DISTINCT filename), count(DISTINCT filename) FILTER (id IN (SELECT id FROM changes)) FROM '"
                                     + data.resolve("table").toString().replace("'", "''") + "/*.parquet'")
-                    .get(0);
+                    .getFirst();
             boolean right = PlainDuckDb.agree(expected, value) && files.get(1).equals((long) commit.filesRemoved());
             double seconds = Medians.of(runs);
             terminal.say(DataBench.line(CASE, seconds, right) + "; rewrote " + commit.filesRemoved() + " of "

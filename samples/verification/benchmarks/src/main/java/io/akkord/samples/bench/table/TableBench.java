@@ -47,7 +47,7 @@ record TableBench(Tables tables, Path data, Path sorted, DataBench bench) {
             return new Outcome(
                     what.name(),
                     seconds,
-                    values.get(0),
+                    values.getFirst(),
                     values.stream().allMatch(value -> PlainDuckDb.agree(expected, value)));
         }
     }
@@ -63,7 +63,7 @@ record TableBench(Tables tables, Path data, Path sorted, DataBench bench) {
         return new Outcome(
                 name,
                 seconds,
-                sums.get(0),
+                sums.getFirst(),
                 sums.stream().allMatch(sum -> sum == LongStream.range(0, 10).sum()));
     }
 
@@ -82,6 +82,6 @@ record TableBench(Tables tables, Path data, Path sorted, DataBench bench) {
     }
 
     private static double number(PlainDuckDb plain, String sql) throws SQLException {
-        return (Double) Objects.requireNonNull(plain.rows(sql).get(0).get(0));
+        return (Double) Objects.requireNonNull(plain.rows(sql).getFirst().getFirst());
     }
 }

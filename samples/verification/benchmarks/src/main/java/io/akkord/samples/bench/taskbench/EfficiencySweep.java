@@ -111,7 +111,7 @@ final class EfficiencySweep {
                 best = point;
             }
         }
-        if (best == null || best.equals(points.get(points.size() - 1))) {
+        if (best == null || best.equals(points.getLast())) {
             return OptionalDouble.empty();
         }
         Point finer = points.get(points.indexOf(best) + 1);

@@ -77,7 +77,7 @@ public final class Networks implements AutoCloseable {
 
     private static String freeSubnet() {
         String routes = Programs.line("ip route show table local");
-        int first = FreePorts.choose(1).get(0) % SUBNETS;
+        int first = FreePorts.choose(1).getFirst() % SUBNETS;
         for (int i = 0; i < SUBNETS; i++) {
             String candidate = "127." + (SUBNETS + (first + i) % SUBNETS) + ".0.";
             if (!routes.contains(candidate)) {

@@ -38,7 +38,7 @@ final class FillDisk implements Nemesis {
             return Optional.empty();
         }
         full = true;
-        SmallDisk disk = stage.disks().get(0);
+        SmallDisk disk = stage.disks().getFirst();
         int left = random.nextBoolean() ? 0 : NEARLY_MEGABYTES;
         disk.fill(left);
         return Optional.of(new Fault("filled the disk of results, but for " + left + " MiB", () -> {

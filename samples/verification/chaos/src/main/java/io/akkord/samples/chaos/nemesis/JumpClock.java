@@ -37,10 +37,10 @@ final class JumpClock implements Nemesis {
         Duration jump = JUMPS[random.nextInt(JUMPS.length)];
         return stage.nodes().anyFree(random.nextBoolean(), random).map(node -> {
             long pid = stage.nodes().process(node).pid();
-            stage.clocks().get(0).shift(pid, jump.toMillis());
+            stage.clocks().getFirst().shift(pid, jump.toMillis());
             return new Fault(
                     "shifted the clock of " + node + " by " + jump.toHours() + " h",
-                    () -> stage.clocks().get(0).shift(pid, 0));
+                    () -> stage.clocks().getFirst().shift(pid, 0));
         });
     }
 }

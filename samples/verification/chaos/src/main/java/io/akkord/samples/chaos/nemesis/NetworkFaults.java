@@ -62,7 +62,7 @@ final class NetworkFaults {
     /** The others hear nothing of the first node, and it nothing of them if so both ways. */
     private static Fault deafen(Stage stage, List<NodeId> nodes, List<NodeId> all, boolean bothWays) {
         Networks networks = stage.terrain().networks();
-        NodeId one = nodes.get(0);
+        NodeId one = nodes.getFirst();
         List<NodeId> others = all.stream().filter(node -> !node.equals(one)).toList();
         others.forEach(other -> networks.deafen(one, other));
         if (bothWays) {

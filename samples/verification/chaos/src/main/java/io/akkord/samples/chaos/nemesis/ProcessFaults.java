@@ -37,7 +37,7 @@ final class ProcessFaults {
                     "suspended " + nodes,
                     () -> nodes.forEach(node -> {
                         NodeProcess process = stage.nodes().process(node);
-                        stage.clocks().get(0).sleep(process.pid(), Duration.ofNanos(System.nanoTime() - since));
+                        stage.clocks().getFirst().sleep(process.pid(), Duration.ofNanos(System.nanoTime() - since));
                         process.resume();
                     }));
         });

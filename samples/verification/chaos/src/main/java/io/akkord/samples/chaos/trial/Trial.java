@@ -75,7 +75,7 @@ public abstract class Trial implements Runnable, AutoCloseable {
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new AkkordException("not within " + PATIENCE_SECONDS + " s: " + what + "; its first graph: "
-                        + runs.get(0).standstill());
+                        + runs.getFirst().standstill());
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         }

@@ -77,7 +77,7 @@ public final class RandomGraphs {
                 (fatal > 0 ? "errors" : shape.name().toLowerCase(Locale.ROOT)) + (grows ? ", growing" : ""),
                 options(id),
                 random.nextLong(),
-                Math.max(1, Math.min(MOST_MILLIS, work / tasks)),
+                Math.clamp(work / tasks, 1, MOST_MILLIS),
                 notes(id),
                 inputs,
                 kinds,

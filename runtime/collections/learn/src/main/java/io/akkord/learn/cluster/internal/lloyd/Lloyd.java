@@ -38,7 +38,7 @@ public record Lloyd(Rows centres, int movesLeft, double tolerance, boolean isSet
             return state;
         }
         List<Task<Examples>> partitions = data.sparseTasks();
-        int passes = Math.max(1, Math.min(MOST_PASSES, TASKS_A_GROWTH / partitions.size()));
+        int passes = Math.clamp(TASKS_A_GROWTH / partitions.size(), 1, MOST_PASSES);
         for (int pass = 0; pass < passes; pass++) {
             Task<Lloyd> before = state;
             List<Task<Pull>> pulls = partitions.stream()

@@ -25,7 +25,7 @@ public record Curvature(List<double[]> moves, List<double[]> changes) {
     }
 
     private static List<double[]> latest(List<double[]> earlier, double[] last) {
-        int kept = Math.max(FEWEST_MOVES, Math.min(MOST_MOVES, MOST_NUMBERS / last.length));
+        int kept = Math.clamp(MOST_NUMBERS / last.length, FEWEST_MOVES, MOST_MOVES);
         return Stream.concat(earlier.stream(), Stream.of(last))
                 .skip(Math.max(0, earlier.size() + 1 - kept))
                 .toList();

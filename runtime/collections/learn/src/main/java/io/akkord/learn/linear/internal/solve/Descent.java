@@ -79,7 +79,7 @@ public record Descent(Goal goal, double[] point, Slope slope, double[] move, Cur
             Curvature known = curvature.after(move, Vectors.plus(there.gradient(), -1, slope.gradient()));
             return new Descent(goal, tried, there, known.direction(there.gradient()), known, done + 1);
         }
-        double share = Math.max(SHORTEST, Math.min(LONGEST, before / (before - after)));
+        double share = Math.clamp(before / (before - after), SHORTEST, LONGEST);
         return new Descent(goal, point, slope, Vectors.times(share, move), curvature, done + 1);
     }
 

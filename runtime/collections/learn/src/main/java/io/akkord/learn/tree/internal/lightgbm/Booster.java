@@ -52,7 +52,7 @@ public final class Booster implements AutoCloseable {
         int[] rounds = new int[1];
         NativeLibrary.call(threads, "BoosterUpdateOneIterCustom", handle, gradients, hessians, ofArray(finished));
         NativeLibrary.call(threads, "BoosterGetCurrentIteration", handle, ofArray(rounds));
-        return finished[0] == 0 ? treesFrom(rounds[0] - 1).get(0) : Tree.leaf(0, labels.length);
+        return finished[0] == 0 ? treesFrom(rounds[0] - 1).getFirst() : Tree.leaf(0, labels.length);
     }
 
     /** Returns the trees from this round on; the first round is 0. */

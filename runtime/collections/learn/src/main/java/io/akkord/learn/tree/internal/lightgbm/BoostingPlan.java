@@ -58,7 +58,7 @@ public record BoostingPlan(
         return new Footprint(
                 count,
                 bins + ROW_BYTES + (double) OUTPUT_BYTES * loss.outputs(),
-                (int) Math.max(1, Math.min(SAMPLE_ROWS, SAMPLE_VALUES / values)),
+                (int) Math.clamp(SAMPLE_VALUES / values, 1, SAMPLE_ROWS),
                 values * (Double.BYTES + Integer.BYTES));
     }
 
@@ -100,7 +100,7 @@ public record BoostingPlan(
 
     /** Returns the trees and losses of the model, which early stopping ends at its best round. */
     public BoostedRounds join(List<BoostedRounds> stretches) {
-        LearningCurve curve = stretches.get(stretches.size() - 1).curve();
+        LearningCurve curve = stretches.getLast().curve();
         List<Tree> trees =
                 stretches.stream().flatMap(stretch -> stretch.trees().stream()).toList();
         int kept = patience > 0 ? curve.kept() : trees.size() / loss.outputs() - 1;

@@ -130,7 +130,7 @@ final class BoostingRun {
         int leafRows = plan.growth().leafRows();
         // LightGBM's defaults of 3 rows in a bin and 100 in a group of categories leave tiny data without any split.
         int binRows = rows.count() < TINY_ROWS ? 1 : Math.min(3, leafRows);
-        int groupRows = Math.max(1, Math.min(100, rows.count() / 5));
+        int groupRows = Math.clamp(rows.count() / 5, 1, 100);
         return plan.growth().parameters(rows.count()) + loss.parameters()
                 + " verbosity=-1 deterministic=true boost_from_average=false histogram_pool_size=256"
                 + (rows.isSparse() ? " force_row_wise=true" : " force_col_wise=true is_enable_sparse=false")

@@ -41,7 +41,8 @@ public record ModelText(Layout layout, Target target, boolean isForest, Objectiv
         }
         Objective objective = new Objective(header.getOrDefault("objective", ""));
         List<String> names = List.of(header.getOrDefault("feature_names", "").split(" "));
-        Layout layout = names.get(0).equals("Column_0") ? Layout.ofShape(names.size()) : Layout.of(names, List.of());
+        Layout layout =
+                names.getFirst().equals("Column_0") ? Layout.ofShape(names.size()) : Layout.of(names, List.of());
         List<String> labels = IntStream.range(0, objective.classes())
                 .mapToObj(Integer::toString)
                 .toList();

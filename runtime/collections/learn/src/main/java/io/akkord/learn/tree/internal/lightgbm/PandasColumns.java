@@ -46,8 +46,8 @@ final class PandasColumns {
                     "the LightGBM text does not show to which features its " + lists.size()
                             + " lists of pandas categories belong; train it with exactly the columns of the type category as its categorical features, and give ordered categories as numbers");
         }
-        warnOfDoubt(lists, ways.get(0));
-        return ways.get(0);
+        warnOfDoubt(lists, ways.getFirst());
+        return ways.getFirst();
     }
 
     private List<List<Integer>> ways(List<Listed> lists, int width, boolean onlyLikely) {

@@ -33,11 +33,11 @@ public final class RowSource {
     }
 
     public int width() {
-        return files.get(0).width();
+        return files.getFirst().width();
     }
 
     public boolean isSparse() {
-        return files.get(0).isSparse();
+        return files.getFirst().isSparse();
     }
 
     public boolean isWeighted() {

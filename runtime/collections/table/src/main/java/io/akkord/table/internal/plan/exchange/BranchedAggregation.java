@@ -79,7 +79,7 @@ final class BranchedAggregation {
         calls.stream()
                 .filter(Aggregate::hasPartsByValue)
                 .collect(Collectors.groupingBy(
-                        call -> List.of(call.arguments().get(0), call.filter()),
+                        call -> List.of(call.arguments().getFirst(), call.filter()),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .values()
@@ -133,7 +133,7 @@ final class BranchedAggregation {
 
     /** @param calls with the same argument and filter */
     private void addDistinct(Fragment shared, List<Aggregate> calls) {
-        Expression argument = calls.get(0).arguments().get(0);
+        Expression argument = calls.getFirst().arguments().getFirst();
         Field value = stages.fields().of(argument);
         Partials partials = new Partials(stages, input.extend(Map.of(value, argument)));
         results.putAll(partials.merges(calls.stream()
@@ -141,7 +141,7 @@ final class BranchedAggregation {
                         Aggregate.of(call.function(), List.of(Expression.of(value)), Expression.TRUE, call.result()))
                 .toList()));
         distinctValues.add(value);
-        Fragment values = shared.where(calls.get(0).filter(), 1).extend(Map.of(value, argument));
+        Fragment values = shared.where(calls.getFirst().filter(), 1).extend(Map.of(value, argument));
         branches.add(new Branch(
                 reduce(values, grouping.and(value), Map.of()),
                 rows -> aggregations.group(

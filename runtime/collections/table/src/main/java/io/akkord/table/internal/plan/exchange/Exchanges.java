@@ -60,11 +60,11 @@ record Exchanges(Stages stages) {
     /** An estimate is never a reason to divide rows again. */
     boolean isTooNarrow(List<Exchange> measured) {
         return measured.stream().allMatch(each -> each.sizes().isPresent())
-                && readersFor(measured) > TOLERANCE * measured.get(0).buckets();
+                && readersFor(measured) > TOLERANCE * measured.getFirst().buckets();
     }
 
     List<Fragment> coalesced(List<Exchange> measured) {
-        int buckets = measured.get(0).buckets();
+        int buckets = measured.getFirst().buckets();
         int tasks = IntStream.range(readersFor(measured), buckets)
                 .filter(count -> buckets % count == 0)
                 .findFirst()

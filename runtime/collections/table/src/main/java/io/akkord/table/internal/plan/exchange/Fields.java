@@ -33,10 +33,10 @@ public final class Fields {
     /** One that has the values of several. */
     Field ofAny(List<Field> all) {
         return new Field(
-                all.get(0).label(),
+                all.getFirst().label(),
                 ++made,
                 all.stream().mapToDouble(Field::distinct).sum(),
-                all.get(0).bytes());
+                all.getFirst().bytes());
     }
 
     public Field of(TableFacts table, int index) {

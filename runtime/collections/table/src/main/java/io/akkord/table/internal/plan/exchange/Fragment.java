@@ -48,7 +48,7 @@ public record Fragment(
 
     /** Gives the columns of a table the names of fields. */
     static String alias(List<Field> fields) {
-        return fields.isEmpty() ? "" : " t" + fields.get(0).number() + "(" + Sql.list(fields, Field::sql) + ")";
+        return fields.isEmpty() ? "" : " t" + fields.getFirst().number() + "(" + Sql.list(fields, Field::sql) + ")";
     }
 
     public int partitions() {
@@ -66,8 +66,8 @@ public record Fragment(
 
     /** Which share of the values that a key has in its table is expected to be left; all, unless that is known. */
     double shareOf(List<Expression> keys) {
-        boolean isKnown = keys.size() == 1 && keys.get(0).distinct() < Double.MAX_VALUE;
-        return isKnown ? distinct(keys) / keys.get(0).distinct() : 1;
+        boolean isKnown = keys.size() == 1 && keys.getFirst().distinct() < Double.MAX_VALUE;
+        return isKnown ? distinct(keys) / keys.getFirst().distinct() : 1;
     }
 
     /** The query that gives its fields. */
@@ -88,8 +88,8 @@ public record Fragment(
 
     /** Its fields whose values are from the paths of files, if it is nothing but the rows of those. */
     public List<Field> pathFields() {
-        List<String> names = inputs.size() == 1 && inputs.get(0).name().equals(from)
-                ? inputs.get(0).pathNames()
+        List<String> names = inputs.size() == 1 && inputs.getFirst().name().equals(from)
+                ? inputs.getFirst().pathNames()
                 : List.of();
         return fields.stream().filter(field -> names.contains(field.name())).toList();
     }
@@ -143,7 +143,7 @@ public record Fragment(
     public static Fragment stacking(List<Fragment> parts) {
         String from =
                 parts.stream().map(Fragment::sql).collect(Collectors.joining(")\nUNION ALL BY NAME (", "((", "))"));
-        Fragment all = combining(parts, from, parts.get(0).spread.unknown());
+        Fragment all = combining(parts, from, parts.getFirst().spread.unknown());
         return all.keep(all.fields.stream().distinct().toList())
                 .guaranteeing(Guarantees.atMost(parts.stream()
                         .mapToDouble(part -> part.guarantees.mostRows())

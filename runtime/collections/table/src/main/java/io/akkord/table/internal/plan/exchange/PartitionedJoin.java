@@ -60,7 +60,7 @@ final class PartitionedJoin {
                 || tasks() == 1
                 || moving.isEmpty()
                 || exchanges.isSmall(List.of(rows(0), rows(1)), tasks())
-                || (moving.size() == 1 && isBalanced(exchange(moving.get(0)).measured()))) {
+                || (moving.size() == 1 && isBalanced(exchange(moving.getFirst()).measured()))) {
             return joined(List.of(divided(0), divided(1)));
         }
         return moving.size() == 1 ? adapted() : withoutExchangingBoth().orElseGet(this::adapted);

@@ -41,7 +41,7 @@ final class ProbeSide {
                 || !probe.spread().keys().isEmpty()) {
             return false;
         }
-        Input input = probe.inputs().get(0);
+        Input input = probe.inputs().getFirst();
         return input.share() == Input.Share.PARTITION
                 && input.slices().isEmpty()
                 && input.readers() == probe.partitions()

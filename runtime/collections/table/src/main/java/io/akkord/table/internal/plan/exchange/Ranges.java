@@ -70,9 +70,8 @@ public final class Ranges {
         Fragment both = rows.extend(Map.of(key, Expression.text(SortKey.asBytes(side.order()))))
                 .beside(stages.read(storedBounds, boundFields).rereadBy(rows.partitions()));
         boolean isWide = count > MOST_RANGES_AS_COLUMNS;
-        Fragment ranged = isWide ? searchList(both, key, boundFields.get(0), count) : both;
-        String number =
-                isWide ? ranged.fields().get(ranged.fields().size() - 1).sql() : search(key, boundFields, 0, count - 1);
+        Fragment ranged = isWide ? searchList(both, key, boundFields.getFirst(), count) : both;
+        String number = isWide ? ranged.fields().getLast().sql() : search(key, boundFields, 0, count - 1);
         return ranged.keep(rows.fields()).extend(Map.of(range, Expression.text(number)));
     }
 
@@ -93,7 +92,7 @@ public final class Ranges {
     }
 
     private Fragment asColumns(Fragment bounds, int ranges) {
-        Field all = bounds.fields().get(0);
+        Field all = bounds.fields().getFirst();
         Map<Field, Expression> each = new LinkedHashMap<>();
         for (int range = 1; range < ranges; range++) {
             each.put(stages.fields().fresh("bound"), Expression.around(all.sql() + "[" + range + "]", List.of()));

@@ -48,7 +48,7 @@ public record Repartitioning(Stages stages) {
         Exchange written = Exchange.write(
                 stages, new Exchanges.Side(rows, keys), Math.min(Stages.MOST_BUCKETS, BUCKETS_OF_TASK * tasks));
         Exchange measured =
-                new Exchanges(stages).widened(List.of(written)).get(0).measured();
+                new Exchanges(stages).widened(List.of(written)).getFirst().measured();
         Fragment byBucket = measured.readBy(measured.buckets());
         return measured.sizes()
                 .map(sizes -> measured.read(slices(sizes, stages.readersFor(List.of(byBucket)))))
@@ -61,7 +61,7 @@ public record Repartitioning(Stages stages) {
         if (rows.inputs().size() != 1 || !rows.guarantees().pathFields().containsAll(fields)) {
             return false;
         }
-        Input source = rows.inputs().get(0);
+        Input source = rows.inputs().getFirst();
         int firstKey = source.origin().columns().size() - source.origin().pathColumns();
         return source.picks().stream()
                 .filter(pick -> fields.stream().anyMatch(field -> field.name().equals(pick.name())))

@@ -43,7 +43,7 @@ public final class SetOperations {
                         .colocate(sides.stream()
                                 .map(side -> new Exchanges.Side(side, Expression.of(side.fields())))
                                 .toList());
-        int tasks = met.get(0).partitions();
+        int tasks = met.getFirst().partitions();
         Fragment result = combine(met, selects -> "(" + String.join(")\n" + operator + " (", selects) + ")", tasks);
         return result.reordered().spread(Partitioning.byHash(tasks, Expression.of(result.fields())));
     }
@@ -53,7 +53,7 @@ public final class SetOperations {
     }
 
     private Fragment combine(List<Fragment> sides, Function<List<String>, String> written, int tasks) {
-        List<Field> fields = Stages.first(sides.get(0).fields().size()).stream()
+        List<Field> fields = Stages.first(sides.getFirst().fields().size()).stream()
                 .map(column -> stages.fields()
                         .ofAny(sides.stream()
                                 .map(side -> side.fields().get(column))

@@ -33,7 +33,7 @@ record Skew(StageSizes left, StageSizes right, Join join) {
     }
 
     private static long[] sortedRows(List<StageSizes> sides) {
-        return IntStream.range(0, sides.get(0).buckets().size())
+        return IntStream.range(0, sides.getFirst().buckets().size())
                 .mapToLong(bucket ->
                         sides.stream().mapToLong(side -> side.rowsIn(bucket)).sum())
                 .sorted()

@@ -183,7 +183,7 @@ public final class Stages {
                 ? gather(fragment)
                 : new Exchanges(this)
                         .colocate(List.of(new Exchanges.Side(fragment, keys)))
-                        .get(0);
+                        .getFirst();
     }
 
     Fragment hash(Fragment fragment, List<Expression> keys, int readers) {

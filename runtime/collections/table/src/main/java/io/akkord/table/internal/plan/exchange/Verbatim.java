@@ -68,7 +68,7 @@ public final class Verbatim {
 
     private static Fragment whole(Fragment rows, Stages stages) {
         boolean isScan = rows.inputs().size() == 1
-                && rows.inputs().get(0).name().equals(rows.from())
+                && rows.inputs().getFirst().name().equals(rows.from())
                 && rows.rereadBytes() < Fragment.NOT_REREAD;
         return isScan ? rows.rereadBy(1) : stages.gather(rows);
     }

@@ -57,7 +57,7 @@ public final class Dialect {
      * It holds the value of {@code now()}, so it is never cached.
      */
     public String explain(String select) {
-        return ask("EXPLAIN (SQL) " + select, 2).get(0);
+        return ask("EXPLAIN (SQL) " + select, 2).getFirst();
     }
 
     public JsonNode parse(String sql) {
@@ -66,7 +66,7 @@ public final class Dialect {
                 sql.contains("\0") || sql.contains("\uFFFD"), "a text with the character U+0000 or U+FFFD");
         try {
             JsonNode parsed = JSON.readTree(
-                    askOnce("SELECT json_serialize_sql(?::VARCHAR)", 1, sql).get(0));
+                    askOnce("SELECT json_serialize_sql(?::VARCHAR)", 1, sql).getFirst());
             NotDistributable.when(
                     parsed.path("error").asBoolean(),
                     parsed.path("error_message").asText());
@@ -124,7 +124,7 @@ public final class Dialect {
 
     public String printQuery(JsonNode query) {
         return askOnce("SELECT json_deserialize_sql(?::JSON)", 1, "{\"statements\": [{\"node\": " + json(query) + "}]}")
-                .get(0);
+                .getFirst();
     }
 
     public String print(List<JsonNode> expressions) {
@@ -132,7 +132,7 @@ public final class Dialect {
                         "SELECT json_deserialize_sql(?::JSON)",
                         1,
                         SELECT.formatted(Sql.list(expressions, Dialect::json)))
-                .get(0)
+                .getFirst()
                 .substring("SELECT ".length());
     }
 

@@ -39,7 +39,7 @@ public record CellFormat(CellType type, Convention convention, String pattern, b
         }
         List<Convention> readings = conventionsOf(value).toList();
         if (readings.size() == 2) {
-            return readings.get(0).question(value);
+            return readings.getFirst().question(value);
         }
         String form = convention == Convention.NEUTRAL ? "" : " with " + convention.meaning;
         return "%s is not a valid %s%s; give %s type, as in types = {%s: 'VARCHAR'}%s"

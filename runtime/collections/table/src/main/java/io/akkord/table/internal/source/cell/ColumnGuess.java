@@ -53,7 +53,7 @@ public final class ColumnGuess {
         formats.forEach(format -> left.add(new Candidate(format, format.reader())));
         all = List.copyOf(left);
         misses = new long[all.size()];
-        isGiven = formats.isEmpty() || formats.get(0).isGiven();
+        isGiven = formats.isEmpty() || formats.getFirst().isGiven();
     }
 
     /** @param place names the file and the row */
@@ -69,7 +69,7 @@ public final class ColumnGuess {
         if (isNumeric && hasKnownShape(text, from, to)) {
             return;
         }
-        boolean wasNeutral = left.get(0).format.convention() == Convention.NEUTRAL;
+        boolean wasNeutral = left.getFirst().format.convention() == Convention.NEUTRAL;
         scratch.clear();
         if (isGiven
                 ? countMisses(text, from, to)
@@ -113,7 +113,7 @@ public final class ColumnGuess {
 
     /** The type of the values so far, if they are numbers or dates that would be compared wrongly as text. */
     public Optional<CellType> typeUnlikeText() {
-        CellFormat first = formats().get(0);
+        CellFormat first = formats().getFirst();
         return !groups.areAddresses() && (first.type().isNumber() || first.convention() != Convention.NEUTRAL)
                 ? Optional.of(first.type())
                 : Optional.empty();
@@ -153,7 +153,7 @@ public final class ColumnGuess {
     }
 
     public TableFacts.Statistics statistics(long rows) {
-        return counter.statistics(formats().get(0).type(), rows);
+        return counter.statistics(formats().getFirst().type(), rows);
     }
 
     /** Those that fit, the preferred one first. A given type stays even if it does not fit: reading says where. */

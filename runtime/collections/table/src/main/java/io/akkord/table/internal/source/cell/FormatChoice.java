@@ -24,15 +24,15 @@ public final class FormatChoice {
         this.typing = typing;
         this.isPointUsual = isPointUsual;
         for (ColumnGuess column : columns) {
-            Convention first = column.formats().get(0).convention();
+            Convention first = column.formats().getFirst().convention();
             if (with(first.opposite(), column).isEmpty()
-                    && !isWhole(column.formats().get(0))) {
+                    && !isWhole(column.formats().getFirst())) {
                 provenByFractions.add(first);
             }
         }
         proven.addAll(provenByFractions);
         for (ColumnGuess column : columns) {
-            CellFormat first = column.formats().get(0);
+            CellFormat first = column.formats().getFirst();
             if (with(first.convention().opposite(), column).isEmpty() && !hasFalseGroups(first, column)) {
                 proven.add(first.convention());
             }
@@ -41,7 +41,7 @@ public final class FormatChoice {
 
     public CellFormat choose(String name, ColumnGuess column) {
         String shown = "column " + ColumnNames.quoted(name);
-        if (hasFalseGroups(column.formats().get(0), column)) {
+        if (hasFalseGroups(column.formats().getFirst(), column)) {
             guesses.add(shown + " is text, because the marks in " + column.notNeutral()
                     + " hardly separate thousands here; to override, set types");
             return CellFormat.TEXT;
@@ -100,7 +100,7 @@ public final class FormatChoice {
     }
 
     private CellFormat chooseNotation(String name, ColumnGuess column) {
-        CellFormat first = column.formats().get(0);
+        CellFormat first = column.formats().getFirst();
         String shown = "column " + ColumnNames.quoted(name);
         column.spoiler()
                 .ifPresent(value -> guesses.add(shown + " is text because of " + value + "; to override, set types"));
@@ -146,7 +146,7 @@ public final class FormatChoice {
                 .filter(convention -> proven.contains(convention)
                         || (convention == Convention.DECIMAL_POINT && isPointUsual && hasPoint))
                 .toList();
-        return likely.size() == 1 ? Optional.of(likely.get(0)) : Optional.empty();
+        return likely.size() == 1 ? Optional.of(likely.getFirst()) : Optional.empty();
     }
 
     private static Optional<CellFormat> with(Convention convention, ColumnGuess column) {

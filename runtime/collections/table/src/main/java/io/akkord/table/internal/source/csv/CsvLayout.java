@@ -73,7 +73,7 @@ record CsvLayout(
             Headers.requireNoColumnOfLists(head.rows());
         }
         List<Head.Row> table = head.rows().subList(titles, head.rows().size());
-        Head.Row first = table.get(0);
+        Head.Row first = table.getFirst();
         boolean hasRowNames = mayHaveHeader && settings.names().isEmpty() && Headers.hasRowNames(table, head.dialect());
         boolean hasHeader =
                 hasRowNames || settings.header().orElseGet(() -> Headers.startsWithNames(table, head.hasRowOfNulls()));
@@ -109,7 +109,7 @@ record CsvLayout(
     /** Whether the first rows leave it open that the file uses quotes at all. */
     boolean mayHaveStrayQuotes() {
         return quoting == Quoting.USUAL
-                && (!hasHeader || table.get(0).quoted().isEmpty())
+                && (!hasHeader || table.getFirst().quoted().isEmpty())
                 && (dialect.separator() == '\t'
                         || table.stream().filter(row -> !row.quoted().isEmpty()).count() <= 1);
     }
@@ -119,7 +119,7 @@ record CsvLayout(
         int usual = head.usualWidth();
         return 2 * table.stream().filter(row -> row.width() == usual).count() > table.size()
                 ? usual
-                : table.get(0).width();
+                : table.getFirst().width();
     }
 
     /** Who quotes only texts can write null without quotes. */
@@ -134,7 +134,7 @@ record CsvLayout(
 
     /** Without the columns at the right that have neither a name nor a value. */
     private static int usedWidth(List<Head.Row> table) {
-        return IntStream.range(0, table.get(0).width())
+        return IntStream.range(0, table.getFirst().width())
                         .filter(column ->
                                 table.stream().anyMatch(row -> !row.cell(column).isEmpty()))
                         .max()

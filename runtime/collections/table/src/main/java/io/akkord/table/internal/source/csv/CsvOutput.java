@@ -81,7 +81,7 @@ public final class CsvOutput {
         if (columns.size() > ColumnNames.LIMIT) {
             return Optional.empty();
         }
-        if (target == Target.PART && readAs(rows.headOf(pieces.get(0))).equals(Optional.of(Quoting.BY_TYPE))) {
+        if (target == Target.PART && readAs(rows.headOf(pieces.getFirst())).equals(Optional.of(Quoting.BY_TYPE))) {
             return Optional.empty();
         }
         for (Bytes piece : pieces) {

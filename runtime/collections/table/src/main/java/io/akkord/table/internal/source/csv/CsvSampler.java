@@ -198,9 +198,7 @@ final class CsvSampler implements Sampler {
             guesses.putIfAbsent(
                     "skip",
                     "titles above the table are left out (up to "
-                            + file.place(layout.titles()
-                                    .get(layout.titles().size() - 1)
-                                    .number()) + ")");
+                            + file.place(layout.titles().getLast().number()) + ")");
         }
     }
 }

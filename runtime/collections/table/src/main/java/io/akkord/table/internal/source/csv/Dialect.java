@@ -21,7 +21,7 @@ public record Dialect(int separator, int quote, int escape, int comment, boolean
         int quote = character(options, "quote", '"');
         int escape = character(options, "escape", NONE);
         if (quote != NONE && (separator == quote || delimiter.indexOf(quote) >= 0)) {
-            throw GivenOptions.wrong("delim", options.list("delim").get(0), "different from the quote character");
+            throw GivenOptions.wrong("delim", options.list("delim").getFirst(), "different from the quote character");
         }
         return new Dialect(
                 separator,

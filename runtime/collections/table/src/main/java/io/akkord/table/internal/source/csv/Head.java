@@ -144,7 +144,7 @@ record Head(
         if (width == 1) {
             return 0;
         }
-        if (rows.get(0).width() > 1) {
+        if (rows.getFirst().width() > 1) {
             return alike + rows.stream().filter(row -> row.width() > 1).count();
         }
         return alike >= 2
@@ -171,7 +171,7 @@ record Head(
                     if (row.number > skip && row.filled() > 0) {
                         rows.add(row);
                     } else if (!rows.isEmpty()) {
-                        hasRowOfNulls |= row.width() == rows.get(0).width();
+                        hasRowOfNulls |= row.width() == rows.getFirst().width();
                     }
                 } catch (BadRow bad) {
                     if (!extras.skipsBadRows()) {

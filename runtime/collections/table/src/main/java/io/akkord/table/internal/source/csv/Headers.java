@@ -68,7 +68,7 @@ final class Headers {
      * @throws BadRow if that cannot be decided
      */
     static boolean startsWithNames(List<Head.Row> table, boolean hasRowOfNulls) {
-        Head.Row first = table.get(0);
+        Head.Row first = table.getFirst();
         if (table.size() == 1) {
             return !first.cells().stream().allMatch(Cells::looksLikeValue)
                     || areNumberedBesideIndex(table)
@@ -90,7 +90,7 @@ final class Headers {
      * that may also be a separator inside a value, so there the names must be quoted, as R does by default.
      */
     static boolean hasRowNames(List<Head.Row> table, Dialect dialect) {
-        Head.Row first = table.get(0);
+        Head.Row first = table.getFirst();
         List<Head.Row> rows = table.subList(1, table.size());
         boolean isQuoted = first.isAllQuoted() && rows.stream().allMatch(row -> row.isQuoted(0));
         return (isQuoted || (first.width() > 1 && Character.isWhitespace(dialect.separator())))
@@ -125,7 +125,7 @@ final class Headers {
     }
 
     static boolean hasWordsAboveValues(List<Head.Row> table) {
-        Head.Row first = table.get(0);
+        Head.Row first = table.getFirst();
         return 2 * first.filled() > first.width()
                 && hasOnlyWords(first)
                 && valueColumns(table).anyMatch(column -> !isMissing(first.cell(column)));
@@ -141,7 +141,7 @@ final class Headers {
 
     /** As in {@code ,0,1,2}, which pandas writes above a matrix or a series. */
     private static boolean areNumberedBesideIndex(List<Head.Row> table) {
-        Head.Row first = table.get(0);
+        Head.Row first = table.getFirst();
         return (first.width() > 2
                         || table.stream().skip(1).noneMatch(row -> row.cell(0).isEmpty()))
                 && first.cell(0).isEmpty()
@@ -150,7 +150,7 @@ final class Headers {
 
     /** The columns that below the first row have mostly numbers or dates. */
     private static IntStream valueColumns(List<Head.Row> table) {
-        return IntStream.range(0, table.get(0).width())
+        return IntStream.range(0, table.getFirst().width())
                 .filter(column -> valuesBelowFirstRow(table, column)
                                 .mapToInt(cell -> Cells.looksLikeValue(cell) ? 1 : -1)
                                 .sum()

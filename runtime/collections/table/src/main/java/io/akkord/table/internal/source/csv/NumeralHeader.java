@@ -42,7 +42,7 @@ final class NumeralHeader {
         boolean hasLabels = numerals.stream().anyMatch(this::isLabelAboveNumbers);
         // One cell such as 10+ or 5% may as well be an odd value.
         boolean isOneOddCell =
-                numerals.size() == 1 && first.cell(numerals.get(0)).matches(".*[+%]");
+                numerals.size() == 1 && first.cell(numerals.getFirst()).matches(".*[+%]");
         if ((hasLabels && (!isOneOddCell || words().anyMatch(this::standsOut)))
                 || (numerals.size() > 1 && (all(this::isPeriodAboveOther) || areConsecutiveYears()))) {
             return true;
@@ -69,9 +69,9 @@ final class NumeralHeader {
             return true;
         }
         boolean countsFromOne = numerals.size() > 2
-                && numerals.get(0) > 0
+                && numerals.getFirst() > 0
                 && step(first) == 1
-                && first.cell(numerals.get(0)).equals("1");
+                && first.cell(numerals.getFirst()).equals("1");
         if (hasLabels
                 || (isPeriod && (first.width() > 1 || isUnlike || isAboveFractions))
                 || (isSeries && (isUnlike || isAboveFractions || countsFromOne || numerals.size() >= LONG_SERIES))
@@ -120,7 +120,7 @@ final class NumeralHeader {
     }
 
     private boolean isPeriodAboveOther(int column) {
-        String next = below(column).get(0);
+        String next = below(column).getFirst();
         String cell = first.cell(column);
         return PERIOD.matcher(cell).matches()
                 && !PERIOD.matcher(next).matches()
@@ -131,7 +131,7 @@ final class NumeralHeader {
     private boolean isSeries(Head.Row row) {
         return numerals.size() > 2
                 ? step(row) > 0
-                : step(row) == 1 && row.cell(numerals.get(0)).matches("[01]");
+                : step(row) == 1 && row.cell(numerals.getFirst()).matches("[01]");
     }
 
     /** The constant difference between the whole numbers of a row, or 0 if there is none. */

@@ -24,7 +24,7 @@ enum Quoting {
 
     /** @param table begins with its header */
     static Quoting of(List<Head.Row> table) {
-        Head.Row header = table.get(0);
+        Head.Row header = table.getFirst();
         List<String> bare = IntStream.range(0, header.width())
                 .filter(column -> !header.isQuoted(column) && !isNumeralAboveNumbers(table, column))
                 .mapToObj(header.written()::get)
@@ -61,7 +61,7 @@ enum Quoting {
 
     /** A program that quotes only text leaves a name such as 2023 bare, so that reveals nothing. */
     private static boolean isNumeralAboveNumbers(List<Head.Row> table, int column) {
-        Head.Row header = table.get(0);
+        Head.Row header = table.getFirst();
         return Cells.looksLikeValue(header.cell(column))
                 && cells(header, true).noneMatch(Cells::looksLikeValue)
                 && table.stream().skip(1).anyMatch(row -> !row.cell(column).isEmpty() && !row.isQuoted(column));
@@ -77,7 +77,7 @@ enum Quoting {
      * If all columns are text, {@link CsvOutput} leaves one name bare: the first that allows it, or one with a space.
      */
     private static boolean quotesNumbersToo(List<Head.Row> table) {
-        Head.Row header = table.get(0);
+        Head.Row header = table.getFirst();
         boolean hasOneBareName = cells(header, false).count() == 1;
         return IntStream.range(0, header.width())
                 .filter(column ->
@@ -96,7 +96,7 @@ enum Quoting {
 
     /** Whether, in some column, the first row is quoted and all others are not, or the reverse, without any need. */
     static boolean setsFirstRowApart(List<Head.Row> table) {
-        Head.Row first = table.get(0);
+        Head.Row first = table.getFirst();
         return IntStream.range(0, first.width())
                 .filter(column -> !Headers.isMissing(first.cell(column)))
                 .anyMatch(column -> {

@@ -28,7 +28,7 @@ public record Shape(String name, Kind kind, CellFormat format, List<Shape> parts
         return switch (kind) {
             case SCALAR -> format.type().name();
             case OBJECT -> "STRUCT(" + Sql.list(parts, part -> Sql.name(part.name) + " " + part.type()) + ")";
-            case ARRAY -> parts.get(0).type() + "[]";
+            case ARRAY -> parts.getFirst().type() + "[]";
             case ANY -> "JSON";
         };
     }

@@ -147,7 +147,7 @@ final class ValueReader {
         } else if (token == JsonToken.START_ARRAY && shape.kind() == Shape.Kind.ARRAY) {
             out.writeStartArray();
             while (parser.nextToken() != JsonToken.END_ARRAY) {
-                parts.get(0).copy(parser, out);
+                parts.getFirst().copy(parser, out);
             }
             out.writeEndArray();
         } else if (token == JsonToken.START_OBJECT && shape.kind() == Shape.Kind.OBJECT) {

@@ -66,7 +66,7 @@ final class ConstantFolding {
                 if (values.size() != 1) {
                     throw notConstant("an expression returns several rows, or none");
                 }
-                return FileFinder.JSON.readTree(values.get(0)).path(0);
+                return FileFinder.JSON.readTree(values.getFirst()).path(0);
             } catch (SQLException e) {
                 throw notConstant(
                         String.valueOf(e.getMessage()).lines().findFirst().orElse(""));

@@ -100,7 +100,7 @@ final class FileFinder {
         List<String> parts = parts(table);
         String name = String.join(".", parts);
         if (parts.size() > 1 && known.stream().anyMatch(name::equalsIgnoreCase)) {
-            replace(table, text.find(location(table), parts, false), name, parts.get(parts.size() - 1));
+            replace(table, text.find(location(table), parts, false), name, parts.getLast());
             return;
         }
         boolean isPath =

@@ -97,7 +97,7 @@ enum FileFormat {
                 return named.get();
             }
         }
-        return files.isEmpty() ? CSV : ofContent(files.get(0));
+        return files.isEmpty() ? CSV : ofContent(files.getFirst());
     }
 
     /** A file with another ending may still be of this format, so the content of the first such file decides. */

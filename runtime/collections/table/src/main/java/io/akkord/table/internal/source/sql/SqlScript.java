@@ -45,7 +45,7 @@ public final class SqlScript {
             throw new TableException(
                     "the text has " + statements.size() + " statements, but exactly one is required: " + text);
         }
-        return statements.get(0);
+        return statements.getFirst();
     }
 
     /**

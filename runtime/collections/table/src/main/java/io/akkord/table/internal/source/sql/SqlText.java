@@ -53,7 +53,7 @@ final class SqlText {
      */
     Span find(int location, List<String> parts, boolean isCalled) {
         int start = new String(sql.getBytes(StandardCharsets.UTF_8), 0, location, StandardCharsets.UTF_8).length();
-        String name = parts.get(0);
+        String name = parts.getFirst();
         for (int i = 0; i < tokens.size(); i++) {
             if (tokens.get(i).start() >= start
                     && Stream.of(name, Sql.text(name), Sql.name(name))

@@ -44,7 +44,7 @@ final class FileSample {
      * not follow the query's filter, because types and skipped rows must be the same in all queries.
      */
     static int usualCount(List<StoredFile> files) {
-        return files.size() > USUAL_FILES && files.get(0).url().matches(".+://.+=.*/.+")
+        return files.size() > USUAL_FILES && files.getFirst().url().matches(".+://.+=.*/.+")
                 ? FILES_OF_REMOTE_PARTITIONS
                 : USUAL_FILES;
     }
