@@ -44,10 +44,7 @@ public interface GraphHandle<T> {
      * Requests the status of every task, with each task listed after its inputs. A large graph is read in pages while
      * it keeps running. Tasks that depend on a {@link Task#flatMap} appear only after its operation has returned.
      */
-    default CompletionStage<List<TaskStatus>> tasks() {
-        throw new UnsupportedOperationException(
-                getClass().getName() + " does not implement tasks(); use a handle that a session returned");
-    }
+    CompletionStage<List<TaskStatus>> tasks();
 
     /**
      * Registers a listener for changes of the graph's status. The listener runs on a thread of the session, at most ten
@@ -175,9 +172,7 @@ public interface GraphHandle<T> {
      * @param by the name of the requester, which is recorded in the journal
      * @see #replaceCode
      */
-    default CompletionStage<GraphStatus> retry(String by) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement retry");
-    }
+    CompletionStage<GraphStatus> retry(String by);
 
     /**
      * Runs a workflow method that is running or has failed again from one of its steps. That step and all later ones
@@ -192,19 +187,13 @@ public interface GraphHandle<T> {
      *     a number, as in {@code charge#2}, if the name occurs several times
      * @param by the name of the requester, which is recorded in the journal
      */
-    default CompletionStage<GraphStatus> reset(String step, String by) {
-        throw new UnsupportedOperationException(
-                "this handle cannot reset " + id() + "; use the session of a client, outside of any task");
-    }
+    CompletionStage<GraphStatus> reset(String step, String by);
 
     /**
      * Requests the effects that have run from a step on, and that a {@link #reset} may therefore repeat. It changes nothing,
      * and its stage fails in the same cases as that of the reset.
      */
-    default CompletionStage<List<String>> previewReset(String step) {
-        throw new UnsupportedOperationException(
-                "this handle cannot reset " + id() + "; use the session of a client, outside of any task");
-    }
+    CompletionStage<List<String>> previewReset(String step);
 
     /**
      * Requests the latest value that a task has {@linkplain Session#expose exposed} under the name, or empty if there
@@ -218,9 +207,7 @@ public interface GraphHandle<T> {
      * @param name the name that the task passed to {@link Session#expose}
      * @param type the class of the exposed value
      */
-    default <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement exposed");
-    }
+    <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type);
 
     /**
      * Requests one additional run of a {@linkplain Session#schedule(String, Schedule, Task) schedule}, whose due time is
@@ -240,10 +227,7 @@ public interface GraphHandle<T> {
      * @param by the name of the requester, which is recorded in the journal
      * @return a stage with the id of the run
      */
-    default CompletionStage<GraphId> trigger(String by) {
-        throw new UnsupportedOperationException(
-                "this handle cannot trigger a run of " + id() + "; use the session of a client, outside of any task");
-    }
+    CompletionStage<GraphId> trigger(String by);
 
     /**
      * Requests the runs of a {@linkplain Session#schedule(String, Schedule, Task) schedule} for its past times in a
@@ -260,10 +244,7 @@ public interface GraphHandle<T> {
      * @param by the name of the requester, which is recorded in the journal
      * @return a stage with the ids of all runs in the range, oldest first
      */
-    default CompletionStage<List<GraphId>> backfill(Instant from, Instant to, String by) {
-        throw new UnsupportedOperationException(
-                "this handle cannot backfill " + id() + "; use the session of a client, outside of any task");
-    }
+    CompletionStage<List<GraphId>> backfill(Instant from, Instant to, String by);
 
     /**
      * Stops the graph immediately, interrupts its running tasks, and skips all cleanup. The stage completes when the
@@ -300,8 +281,5 @@ public interface GraphHandle<T> {
      *     ended, its owner may not use the pool, or the caller may not change the graph.
      */
     @Experimental
-    default CompletionStage<GraphStatus> reassign(Sharing change, String by) {
-        throw new UnsupportedOperationException(
-                "this handle cannot reassign " + id() + "; use the session of a client, outside of any task");
-    }
+    CompletionStage<GraphStatus> reassign(Sharing change, String by);
 }

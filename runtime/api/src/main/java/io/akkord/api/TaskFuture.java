@@ -63,10 +63,7 @@ public interface TaskFuture<T> {
     }
 
     /** Requests the current status of the task. */
-    default CompletionStage<TaskStatus> status() {
-        throw new UnsupportedOperationException(
-                getClass().getName() + " does not implement status(); use a future that a session returned");
-    }
+    CompletionStage<TaskStatus> status();
 
     /**
      * Cancels this task, its dependents, and the dependencies that no other future needs. Running tasks are
@@ -76,10 +73,7 @@ public interface TaskFuture<T> {
      * @return true if the task is now cancelled; false if the task or its graph had already finished, or if the task is
      *     an {@link Task#effect()} that a worker has already received
      */
-    default boolean cancel() {
-        throw new UnsupportedOperationException(
-                getClass().getName() + " does not implement cancel(); use a future that a session returned");
-    }
+    boolean cancel();
 
     /**
      * Runs this task and its dependencies again if they failed or were cancelled, with the same keys and effect tokens.
@@ -90,8 +84,5 @@ public interface TaskFuture<T> {
      * @throws GraphRejectedException if the graph is sealed or has finished
      * @see Task#withRetry
      */
-    default TaskFuture<T> retry() {
-        throw new UnsupportedOperationException(
-                getClass().getName() + " does not implement retry(); use a future that a session returned");
-    }
+    TaskFuture<T> retry();
 }

@@ -60,8 +60,6 @@ class InternalsTest {
                         "TreeModel.trees",
                         // The builders of old graphs use these.
                         "LogisticRegression.model",
-                        "Task.before",
-                        "Task.former",
                         "TreeModel.joined",
                         // The tools reach a cluster through this method.
                         "ClusterAccess.admin");
@@ -77,7 +75,6 @@ class InternalsTest {
                 .as("make it package-private, and mark an operation @WorkerCallable")
                 // The builders of old graphs use members of these.
                 .isSubsetOf(
-                        "io/akkord/api/Task.java",
                         "io/akkord/learn/linear/LogisticRegression.java",
                         "io/akkord/learn/svm/LinearSvm.java",
                         "io/akkord/learn/tree/TreeModel.java");

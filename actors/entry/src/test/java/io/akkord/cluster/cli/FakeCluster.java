@@ -14,6 +14,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
+import io.akkord.api.Sharing;
 import io.akkord.api.Task;
 import io.akkord.api.TaskStatus;
 import io.akkord.cluster.node.ClusterAccess;
@@ -202,6 +203,41 @@ final class FakeCluster implements ClusterAccess, Session {
             public CompletionStage<GraphStatus> cancel(String reason) {
                 graphs.get(id.value()).cancelReason = reason;
                 return CompletableFuture.completedFuture(FakeCluster.this.status(id.value()));
+            }
+
+            @Override
+            public CompletionStage<GraphStatus> retry(String by) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public CompletionStage<GraphStatus> reset(String step, String by) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public CompletionStage<List<String>> previewReset(String step) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public CompletionStage<GraphId> trigger(String by) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public CompletionStage<List<GraphId>> backfill(Instant from, Instant to, String by) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public CompletionStage<GraphStatus> reassign(Sharing change, String by) {
+                throw new UnsupportedOperationException();
             }
         };
     }

@@ -207,11 +207,11 @@ public final class Chunked
      * Computes all chunks and keeps them on the workers while the graph is open. This method blocks and reports
      * failures like {@link #compute(Session)}.
      *
-     * <p>Persist an array that several computations use, as with {@code persist} in Dask.
+     * <p>Cache an array that several computations use, as with {@code persist} in Dask.
      *
      * <pre>{@code
      * try (OpenGraph graph = akkord.open()) {
-     *     Chunked squares = Create.arange(1_000).square().persist(graph);
+     *     Chunked squares = Create.arange(1_000).square().cache(graph);
      *     Block largest = squares.max().compute(graph);
      *     Block total = squares.sum().compute(graph);
      * }
@@ -220,12 +220,21 @@ public final class Chunked
      * @param graph the graph that holds the chunks until it is closed
      * @return an array backed by the stored chunks, for use with {@link #compute(OpenGraph)} on the same graph
      */
-    public Chunked persist(OpenGraph graph) {
+    public Chunked cache(OpenGraph graph) {
         return Persisted.of(this, graph);
     }
 
     /**
-     * Computes the entire array within an open graph, where it can use {@linkplain #persist persisted} chunks. This
+     * Same as {@link #cache}. Code that is stored with graphs links to this name.
+     *
+     * @hidden
+     */
+    public Chunked persist(OpenGraph graph) {
+        return cache(graph);
+    }
+
+    /**
+     * Computes the entire array within an open graph, where it can use {@linkplain #cache cached} chunks. This
      * method blocks.
      */
     public Block compute(OpenGraph graph) {

@@ -73,7 +73,7 @@ class ChunkedArraysTest {
     @Test
     void aPersistedArrayCanBeWritten() {
         try (OpenGraph graph = session.open(GraphOptions.DEFAULT)) {
-            arrays.writeZarr(numbers().persist(graph), at("kept"));
+            arrays.writeZarr(numbers().cache(graph), at("kept"));
         }
 
         assertHasTheNumbers(arrays.zarr(at("kept")));

@@ -28,7 +28,7 @@ class PersistedTest {
         CALLS.set(0);
         try (OpenGraph graph = session.open(GraphOptions.DEFAULT)) {
             Chunked given = Create.index(chunks, 0).mapBlocks(PersistedTest::counted, DType.LONG);
-            Chunked kept = given.persist(graph);
+            Chunked kept = given.cache(graph);
             assertThat(CALLS).hasValue(9);
             assertThat(kept.times(2).compute(graph))
                     .isEqualTo(Create.index(chunks, 0).times(2).compute(session));
@@ -40,7 +40,7 @@ class PersistedTest {
     @Test
     void givenElementsCanBePersistedToo() {
         try (OpenGraph graph = session.open(GraphOptions.DEFAULT)) {
-            Chunked kept = Create.of(new double[] {1, 2, 3}).persist(graph);
+            Chunked kept = Create.of(new double[] {1, 2, 3}).cache(graph);
             assertThat(kept.plus(1).compute(graph).doubles()).containsExactly(2, 3, 4);
         }
     }
@@ -49,7 +49,7 @@ class PersistedTest {
     void whatFailsIsThrownWhereTheArrayIsPersisted() {
         try (OpenGraph graph = session.open(GraphOptions.DEFAULT)) {
             Chunked singular = Linear.solve(Create.zeros(3, 3), Create.ones(3));
-            assertThatThrownBy(() -> singular.persist(graph))
+            assertThatThrownBy(() -> singular.cache(graph))
                     .isInstanceOf(TaskFailedException.class)
                     .hasStackTraceContaining("Singular matrix");
         }

@@ -1,8 +1,11 @@
 package io.akkord.execution.call;
 
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Sharing;
 import io.akkord.api.TaskStatus;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,5 +54,36 @@ abstract class BodyHandle<T> implements GraphHandle<T> {
     @Override
     public <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type) {
         return graph().exposed(name, type);
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> reset(String step, String by) {
+        throw onlyForClients("reset");
+    }
+
+    @Override
+    public CompletionStage<List<String>> previewReset(String step) {
+        throw onlyForClients("reset");
+    }
+
+    @Override
+    public CompletionStage<GraphId> trigger(String by) {
+        throw onlyForClients("trigger a run of");
+    }
+
+    @Override
+    public CompletionStage<List<GraphId>> backfill(Instant from, Instant to, String by) {
+        throw onlyForClients("backfill");
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> reassign(Sharing change, String by) {
+        throw onlyForClients("reassign");
+    }
+
+    /** No call records such an action, so each replay would repeat it. */
+    final UnsupportedOperationException onlyForClients(String action) {
+        return new UnsupportedOperationException(
+                "this handle cannot " + action + " " + id() + "; use the session of a client, outside of any task");
     }
 }

@@ -71,6 +71,11 @@ final class SubmissionHandle<T> extends BodyHandle<T> {
         return status();
     }
 
+    @Override
+    public CompletionStage<GraphStatus> retry(String by) {
+        throw onlyForClients("retry");
+    }
+
     private CompletionStage<Map<String, Object>> outcome(@Nullable Duration limit) {
         if (!isAwaited || limit != null) {
             caller.awaits(call, limit != null);

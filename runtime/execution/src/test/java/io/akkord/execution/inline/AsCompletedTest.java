@@ -8,6 +8,7 @@ import io.akkord.api.OpenGraph;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFuture;
+import io.akkord.api.TaskStatus;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -37,6 +38,21 @@ class AsCompletedTest {
         @Override
         public CompletionStage<Integer> result() {
             return made;
+        }
+
+        @Override
+        public CompletionStage<TaskStatus> status() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public boolean cancel() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public TaskFuture<Integer> retry() {
+            throw new UnsupportedOperationException();
         }
     }
 

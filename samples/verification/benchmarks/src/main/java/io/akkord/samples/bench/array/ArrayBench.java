@@ -94,13 +94,12 @@ final class ArrayBench {
     /** In a graph of its own, which keeps the inputs. */
     private Run run(ArrayCase what) {
         try (OpenGraph graph = session.open(GraphOptions.DEFAULT)) {
-            List<Chunked> inputs = what.inputs(scale).stream()
-                    .map(input -> input.persist(graph))
-                    .toList();
+            List<Chunked> inputs =
+                    what.inputs(scale).stream().map(input -> input.cache(graph)).toList();
             Chunked expression = what.expression(scale, inputs);
             double cpuBefore = Load.cpuSeconds();
             long started = System.nanoTime();
-            Chunked result = expression.persist(graph);
+            Chunked result = expression.cache(graph);
             double seconds = (System.nanoTime() - started) / NANOS_A_SECOND;
             double cpuSeconds = Load.cpuSeconds() - cpuBefore;
             return new Run(seconds, cpuSeconds, result.sum().compute(graph).element(0));
