@@ -35,6 +35,41 @@ class PagesTest {
     private static final Pattern SETTING = Pattern.compile("(?<![\\w.])akkord(?:\\.[a-z][a-z-]*+)++(?![\\w.(])");
     private static final Pattern COMMAND = Pattern.compile("^ *(?:\\./)?akkord ([a-z-][^|#>…]*)");
 
+    /** A bare number may be a rate or a time, so it counts only beside the words that go with a release. */
+    private static final Pattern EARLIER_RELEASE = Pattern.compile(
+            "(?i)(?:\\b(?:akkord|releases?|version|since|before|until|in|of|from|by|with)\\s+0\\.[1-4](?:\\.0)?"
+                    + "(?!\\.?\\d|%|\\s+(?:to\\s+[\\d.]+\\s+)?(?:s|ms|µs|[KMG]i?B)\\b)"
+                    + "|\\b0\\.[1-4]\\s+(?:and|or)\\s+(?:earlier|older|later)|\\bakkord\\S*0\\.[1-4]\\.0"
+                    + "|\\bcluster\\s+version)");
+
+    @Test
+    void onlyTheChangelogAndTheUpgradePageNameAnEarlierRelease() throws IOException {
+        assertThat(Page.all(ROOT))
+                .filteredOn(page ->
+                        !page.file().endsWith("CHANGELOG.md") && !page.file().endsWith("upgrading.md"))
+                .flatMap(page -> all(EARLIER_RELEASE, page.text())
+                        .map(words -> page.file() + " has " + words)
+                        .toList())
+                .as("the manual describes the current release: move these passages to the upgrade page")
+                .isEmpty();
+    }
+
+    @Test
+    void theNameOfAReleaseIsToldFromOtherNumbers() {
+        assertThat(List.of(
+                        "graphs of release\n0.2.", "Workers of 0.3 do not", "0.4 or later", "io.akkord:akkord:0.4.0"))
+                .allMatch(EARLIER_RELEASE.asPredicate());
+        assertThat(List.of(
+                        "in 0.3 s",
+                        "of 0.2 to 1 ms",
+                        "by 0.4%",
+                        "of 0.15 MB",
+                        "split(0.2, 1)",
+                        "akkord:0.5.0",
+                        "of 0.1.2"))
+                .noneMatch(EARLIER_RELEASE.asPredicate());
+    }
+
     @Test
     void linksLeadSomewhere() throws IOException {
         check(page -> page.links().filter(link -> !leadsSomewhere(page, link)));
