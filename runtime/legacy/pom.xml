@@ -14,7 +14,7 @@
   <name>Akkord: old data</name>
   <description>Opens the data of earlier releases. The other modules find it as a service.</description>
 
-  <!-- All are optional, because each part is loaded only by the module whose data it reads. -->
+  <!-- Akkord's modules are optional, because each part is loaded only by the module whose data it reads. -->
   <dependencies>
     <dependency>
       <groupId>io.akkord</groupId>
@@ -50,6 +50,10 @@
       <groupId>io.akkord</groupId>
       <artifactId>akkord-learn-network</artifactId>
       <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>de.bwaldvogel</groupId>
+      <artifactId>liblinear</artifactId>
     </dependency>
   </dependencies>
 

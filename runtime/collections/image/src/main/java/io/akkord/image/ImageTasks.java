@@ -90,8 +90,7 @@ final class ImageTasks {
     private static <T> Processed<T> onFile(Work work, String file, Function<Picture, T> end) {
         Picture read;
         try {
-            Decoding decoding =
-                    new Decoding(work.mostPixels(), work.keepsDepth().orElse(false), 1);
+            Decoding decoding = new Decoding(work.mostPixels(), work.keepsDepth(), 1);
             read = Kernel.load().decode(file, bytes(file), decoding);
         } catch (IOException | ImageException e) {
             String why = e instanceof ImageException

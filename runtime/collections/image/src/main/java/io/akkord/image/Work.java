@@ -2,7 +2,6 @@ package io.akkord.image;
 
 import io.akkord.image.raster.ImageStep;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Describes the pipeline that an {@link ImageBag} sends to each image task.
@@ -10,10 +9,9 @@ import java.util.Optional;
  * @param steps the processing steps in order
  * @param mostPixels the pixel limit, which is checked against the image header
  * @param onDamage the policy for unreadable images
- * @param keepsDepth whether files are read with up to 16 bits per sample; it is empty in graphs of older cluster
- *     versions, which read the upper 8 bits
+ * @param keepsDepth whether files are read with up to 16 bits per sample instead of the upper 8
  */
-record Work(List<ImageStep> steps, long mostPixels, OnDamage onDamage, Optional<Boolean> keepsDepth) {
+record Work(List<ImageStep> steps, long mostPixels, OnDamage onDamage, boolean keepsDepth) {
 
     /** Creates a pipeline with an immutable copy of the steps. */
     public Work {
@@ -22,6 +20,6 @@ record Work(List<ImageStep> steps, long mostPixels, OnDamage onDamage, Optional<
 
     /** Creates a pipeline that reads files with up to 16 bits per sample. */
     public Work(List<ImageStep> steps, long mostPixels, OnDamage onDamage) {
-        this(steps, mostPixels, onDamage, Optional.of(true));
+        this(steps, mostPixels, onDamage, true);
     }
 }

@@ -34,13 +34,8 @@ record Description(
     static final String FILE = "model.json";
     static final String FORMAT = "akkord-model";
 
-    /** The newest version. A model has it only if it has {@link Extras} or preprocesses images, which readers of the first version would ignore. */
-    static final int VERSION = 2;
-
-    /** A model whose images need a channel order, a range, a letterbox or a filter has this version, which is the newest. */
-    static final int IMAGE_OPTIONS_VERSION = 3;
-
-    static final int FIRST_VERSION = 1;
+    /** Each version has only added optional settings. */
+    static final int VERSION = 3;
 
     /** Makes nothing fit. */
     static final JsonMapper JSON = JsonMapper.builder()
@@ -56,7 +51,7 @@ record Description(
             .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
             .build();
 
-    /** A layout without its times, which are among the {@link Extras}. */
+    /** A layout without its times, which are among the {@link CommonSettings}. */
     record Features(List<Integer> shape, List<String> names, List<String> texts) {}
 
     record Step(String kind, JsonNode settings) {}
@@ -72,9 +67,9 @@ record Description(
                         url + " has a " + FILE + " of another program; specify a directory that Akkord has saved");
             }
             int version = tree.path("version").asInt();
-            if (version > IMAGE_OPTIONS_VERSION) {
+            if (version > VERSION) {
                 throw new LearnException(url + " has version " + version
-                        + " of the format, and this Akkord reads up to " + IMAGE_OPTIONS_VERSION + "; use a newer one");
+                        + " of the format, and this Akkord reads up to " + VERSION + "; use a newer one");
             }
             return JSON.treeToValue(tree, Description.class);
         } catch (JacksonException e) {

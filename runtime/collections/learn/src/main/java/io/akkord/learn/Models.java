@@ -141,7 +141,9 @@ public final class Models {
                     trees.target().withClasses(names),
                     trees.isForest(),
                     trees.trees(),
-                    trees.details());
+                    trees.objective(),
+                    trees.shards(),
+                    trees.learningCurve());
         }
         if (model instanceof OnnxModel network) {
             return network.withClasses(names);

@@ -59,10 +59,11 @@ final class PartWriter implements ModelWriter {
     }
 
     private static String notice(List<String> lacking) {
-        List<String> steps =
-                lacking.stream().filter(step -> !step.equals(Extras.THRESHOLD)).toList();
+        List<String> steps = lacking.stream()
+                .filter(step -> !step.equals(CommonSettings.THRESHOLD))
+                .toList();
         return (steps.isEmpty() ? "" : NOTICE.formatted(String.join(", ", steps)))
-                + (lacking.contains(Extras.THRESHOLD) ? THRESHOLD_NOTICE : "");
+                + (lacking.contains(CommonSettings.THRESHOLD) ? THRESHOLD_NOTICE : "");
     }
 
     @Override

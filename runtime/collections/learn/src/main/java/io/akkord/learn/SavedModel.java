@@ -9,8 +9,6 @@ import io.akkord.learn.internal.convert.ModelParts;
 import io.akkord.learn.internal.fitting.Digests;
 import io.akkord.learn.internal.fitting.Exportable;
 import io.akkord.learn.model.Model;
-import io.akkord.learn.onnx.OnnxModel;
-import io.akkord.learn.onnx.internal.SavedPreprocessing;
 import io.akkord.learn.prepare.PreparedModel;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -48,25 +46,19 @@ record SavedModel(Description description, Map<String, byte[]> files) {
         Kind<?> kind = Kind.of(prepared.core(), Kinds.MODELS);
         List<String> lacking = Stream.concat(
                         steps.stream().map(Description.Step::kind),
-                        prepared.threshold().stream().map(any -> Extras.THRESHOLD))
+                        prepared.threshold().stream().map(any -> CommonSettings.THRESHOLD))
                 .toList();
         ObjectNode settings = PartWriter.writeModel(kind, prepared.core(), lacking, files);
         if (whole instanceof PreparedModel && steps.isEmpty()) {
             settings.put(INCLUDES_STEPS, true);
         }
-        int version = Extras.write(layout, prepared.threshold(), settings);
-        if (prepared.core() instanceof OnnxModel network && network.images().isPresent()) {
-            version = Description.VERSION;
-        }
-        if (whole.imagePreprocessing().filter(SavedPreprocessing::hasOptions).isPresent()) {
-            version = Description.IMAGE_OPTIONS_VERSION;
-        }
+        CommonSettings.write(layout, prepared.threshold(), settings);
         Map<String, String> checksums = new TreeMap<>();
         files.forEach((name, content) -> checksums.put(name, Digests.of(content)));
         return new SavedModel(
                 new Description(
                         Description.FORMAT,
-                        version,
+                        Description.VERSION,
                         kind.name(),
                         new Description.Features(layout.shape(), layout.names(), layout.texts()),
                         whole.target(),
@@ -78,7 +70,7 @@ record SavedModel(Description description, Map<String, byte[]> files) {
 
     /** @param url of its folder, for errors */
     Model toModel(String url) {
-        Layout raw = intact(url, () -> Extras.layout(description));
+        Layout raw = intact(url, () -> CommonSettings.layout(description));
         Layout layout = raw;
         List<Transform> steps = new ArrayList<>();
         for (Description.Step saved : description.preparation()) {
@@ -91,7 +83,7 @@ record SavedModel(Description description, Map<String, byte[]> files) {
         Model prepared = steps.isEmpty() && !description.settings().has(INCLUDES_STEPS)
                 ? model
                 : new PreparedModel(raw, steps, model);
-        return intact(url, () -> Extras.withThreshold(prepared, description));
+        return intact(url, () -> CommonSettings.withThreshold(prepared, description));
     }
 
     private PartReader reader(Layout layout, JsonNode settings, String prefix) {

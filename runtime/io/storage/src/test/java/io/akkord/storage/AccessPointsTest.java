@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.internal.Surroundings;
 import io.akkord.storage.internal.OutputFolder;
+import io.akkord.storage.internal.testkit.InScope;
 import io.akkord.storage.internal.testkit.MockS3;
-import io.akkord.storage.testkit.InScope;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

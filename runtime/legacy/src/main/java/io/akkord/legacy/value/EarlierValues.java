@@ -80,6 +80,8 @@ public final class EarlierValues implements OldValues {
     private static RecordChange changeOf(String className) {
         Map<String, RecordChange> changes = switch (className.split("\\.")[2]) {
             case "api" -> ApiRecords.CHANGES;
+            case "image" -> ImageRecords.CHANGES;
+            case "learn" -> LearnRecords.CHANGES;
             default -> Map.of();
         };
         return changes.getOrDefault(className, RecordChange.NONE);

@@ -16,13 +16,13 @@ final class FormerLinearModels {
     private FormerLinearModels() {}
 
     static Task<Model> fit(LinearSvm learner, Dataset data) {
-        int piles = DatasetShards.count(data, learner.pileBytes());
+        int piles = Piles.count(data, learner.shardBytes().orElse(DatasetShards.USUAL_BYTES));
         // A pile stands for all of them: against the same penalty, its errors count so many times.
         Task<Planes> planes = Task.literal(new Planes(learner.cost() * piles, learner.epsilon()));
-        List<Task<double[]>> fitted = data.dealt(piles, learner.seed()).stream()
+        List<Task<double[]>> fitted = data.dealt(piles, 0).stream()
                 .map(pile -> Task.combine(Planes::fit, planes, pile).checkpointed())
                 .toList();
-        return Task.combine(LinearSvm::mean, Task.literal(data), Task.gather(fitted));
+        return Task.combine(FormerModels::mean, Task.literal(data), Task.gather(fitted));
     }
 
     static Task<Model> fit(LogisticRegression learner, Dataset data) {
@@ -31,9 +31,10 @@ final class FormerLinearModels {
                 LogLoss::of, Task.literal(learner.cost()), Task.literal(data.counts()), Moments.ofAll(data));
         Task<Descent> start =
                 Task.combine(Descent::start, loss, Task.literal(learner.tolerance()), Task.literal(learner.passes()));
-        Task<Descent> end = DatasetShards.denseBytes(data) <= learner.pileBytes()
-                ? Task.combine(Descent::finish, start, data.whole())
-                : Task.flatMap(Passes::from, given, start);
-        return Task.combine(LogisticRegression::model, given, end).checkpointed();
+        Task<Descent> end =
+                DatasetShards.denseBytes(data) <= learner.shardBytes().orElse(DatasetShards.USUAL_BYTES)
+                        ? Task.combine(Descent::finish, start, data.whole())
+                        : Task.flatMap(Passes::from, given, start);
+        return Task.combine(FormerModels::logisticModel, given, end).checkpointed();
     }
 }

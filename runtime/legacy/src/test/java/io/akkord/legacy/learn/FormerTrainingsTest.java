@@ -1,4 +1,7 @@
 package io.akkord.legacy.learn;
+import io.akkord.learn.svm.Svm;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.svm.SvmModel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -75,14 +78,34 @@ class FormerTrainingsTest {
     }
 
     @Test
-    void anInterruptEndsTheLinearSolver() {
+    void anInterruptEndsEachSolver() {
         Examples pile = session.compute(data(1).whole());
         Thread.currentThread().interrupt();
         try {
             assertThatThrownBy(() -> new Planes(1, 0).fit(pile)).isInstanceOf(CancellationException.class);
+            assertThatThrownBy(
+                            () -> LibsvmTraining.machine(Svm.rbf().withGamma(1).solver(), List.of(pile)))
+                    .isInstanceOf(CancellationException.class);
         } finally {
             Thread.interrupted();
         }
+    }
+
+    @Test
+    void aCascadeByLibsvmPredictsAsTodaysMachine() {
+        Dataset data = data(2);
+        Svm learner = Svm.rbf().withGamma(1);
+        Examples vectors = LibsvmTraining.support(learner.solver(), List.of(session.compute(data.whole())));
+        Model former =
+                new SvmModel(data.layout(), data.target(), LibsvmTraining.machine(learner.solver(), List.of(vectors)));
+        Predictions predicted = former.predict(ROWS);
+        Predictions today = session.compute(learner.fit(data)).predict(ROWS);
+
+        assertThat(vectors.count()).isLessThan(ROWS.count());
+        assertThat(IntStream.range(0, ROWS.count())
+                        .filter(row -> !predicted.label(row).equals(today.label(row)))
+                        .count())
+                .isLessThan(3);
     }
 
     static List<Learner> trees() {

@@ -9,7 +9,6 @@ import io.akkord.learn.internal.fitting.Logits;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.tree.Boosting;
 import io.akkord.learn.tree.Forest;
-import io.akkord.learn.tree.TreeModel;
 import io.akkord.learn.tree.internal.lightgbm.Growth;
 import io.akkord.learn.tree.internal.lightgbm.Tree;
 import java.util.ArrayList;
@@ -26,8 +25,9 @@ final class FormerTrees {
 
     static Task<Model> fit(Forest forest, Dataset data) {
         data.neededBy("a forest").numbers().labels();
-        List<Task<Examples>> piles =
-                data.dealt(DatasetShards.count(data, forest.pileBytes(), forest.trees(), "trees"), forest.seed());
+        List<Task<Examples>> piles = data.dealt(
+                Piles.count(data, forest.shardBytes().orElse(DatasetShards.USUAL_BYTES), forest.trees(), "trees"),
+                forest.seed());
         int groups = piles.size() * (int) DatasetShards.needed(forest.trees() / piles.size(), TREES_A_GROUP);
         Growth chosen = forest.growth()
                 .unlessGiven(
@@ -48,7 +48,8 @@ final class FormerTrees {
     static Task<Model> fit(Boosting boosting, Dataset data) {
         data.neededBy("boosting").numbers().labels();
         List<Task<Examples>> piles = data.dealt(
-                DatasetShards.count(data, boosting.pileBytes(), boosting.rounds(), "rounds"), boosting.seed());
+                Piles.count(data, boosting.shardBytes().orElse(DatasetShards.USUAL_BYTES), boosting.rounds(), "rounds"),
+                boosting.seed());
         int turns = piles.size();
         int stretches = stretches(
                 boosting, turns, Logits.outputs(data.target().classes().size()));
@@ -73,11 +74,12 @@ final class FormerTrees {
     }
 
     private static int stretches(Boosting boosting, int piles, int treesOfARound) {
-        int fewest = (int) DatasetShards.needed(boosting.rounds(), Math.max(1, boosting.stretch() / treesOfARound));
+        int fewest = (int) DatasetShards.needed(
+                boosting.rounds(), Math.max(1, boosting.stretch().orElse(100) / treesOfARound));
         return piles == 1 ? fewest : Math.max(fewest, Math.min(boosting.rounds(), LEAST_TURNS_OF_A_PILE * piles));
     }
 
     private static Task<Model> model(Dataset data, boolean isForest, List<Task<List<Tree>>> grown) {
-        return Task.combine(TreeModel::joined, Task.literal(data), Task.literal(isForest), Task.gather(grown));
+        return Task.combine(FormerModels::joined, Task.literal(data), Task.literal(isForest), Task.gather(grown));
     }
 }

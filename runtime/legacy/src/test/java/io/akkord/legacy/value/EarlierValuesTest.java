@@ -1,4 +1,16 @@
 package io.akkord.legacy.value;
+import io.akkord.learn.data.Dataset;
+import java.util.List;
+import org.junit.jupiter.params.provider.MethodSource;
+import io.akkord.learn.svm.LinearSvm;
+import io.akkord.learn.tree.Boosting;
+import io.akkord.learn.linear.LogisticRegression;
+import io.akkord.learn.data.Target;
+import io.akkord.learn.svm.Svm;
+import io.akkord.learn.tree.Forest;
+import io.akkord.learn.tree.TreeModel;
+import java.util.stream.Stream;
+import io.akkord.learn.tree.internal.lightgbm.Objective;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +20,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.bag.internal.file.TextLines;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.learn.data.Layout;
 import io.akkord.legacy.Release;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -55,5 +68,43 @@ class EarlierValuesTest {
 
         assertThat(CODEC.decode(CODEC.forGraph(release.conventions()).encode(asked)))
                 .isEqualTo(release == Release.V0_4 ? asked : TextLines.DETECTED);
+    }
+
+    static Stream<Object> changedRecords() {
+        Layout layout = Layout.ofShape(1);
+        Target target = Target.number("y");
+        return Stream.of(
+                Forest.ofTrees(3),
+                Forest.ofTrees(3).withLeaves(4096).withShardBytes(32 << 20),
+                Forest.ofTrees(3).withLeaves(7).withShardBytes(4096),
+                Boosting.ofRounds(3),
+                Boosting.ofRounds(3).withStretch(100).withCategories("city"),
+                Boosting.ofRounds(3).withStretch(2).withShardBytes(4096),
+                Svm.rbf(),
+                Svm.rbf().withShardRows(5000),
+                LinearSvm.ofCost(2).withShardBytes(4096),
+                LogisticRegression.ofCost(2).withShardBytes(4 << 20),
+                new TreeModel(layout, target, true, List.of()),
+                new TreeModel(layout, target, true, List.of(), Objective.usualFor(target, true), 3, Optional.empty()),
+                new Dataset(layout, target, List.of(), List.of(), Optional.empty(), false),
+                new Dataset(
+                        layout,
+                        target,
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        false,
+                        Optional.empty(),
+                        Optional.of("one class"),
+                        Optional.of(List.of("id"))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("changedRecords")
+    void aRecordThatHasChangedKeepsItsContentInAGraphOfRelease04(Object record) {
+        byte[] stored = CODEC.forGraph(Release.V0_4.conventions()).encode(record);
+
+        assertThat(stored).isNotEqualTo(CODEC.encode(record));
+        assertThat(CODEC.decode(stored)).isEqualTo(record);
     }
 }

@@ -6,7 +6,6 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.internal.Cut;
-import io.akkord.learn.data.internal.DatasetTraits;
 import io.akkord.learn.data.internal.Deal;
 import io.akkord.learn.data.internal.Partition;
 import io.akkord.learn.data.internal.Ranks;
@@ -37,7 +36,9 @@ import java.util.stream.Stream;
  * @param transforms the fitted preprocessing steps, applied in order when rows are read
  * @param gap a description of the first missing number, or empty if no number can be missing
  * @param isWeighted whether the rows have sample weights
- * @param traits additional properties, such as the time or group column
+ * @param splitKey the time or group column by which the rows are split
+ * @param unlearnable why a model can be evaluated on the labels, but not fitted to them
+ * @param mergedColumns the features in which different integers of the table have become the same double
  */
 public record Dataset(
         Layout stored,
@@ -46,7 +47,9 @@ public record Dataset(
         List<Transform> transforms,
         Optional<String> gap,
         boolean isWeighted,
-        Optional<DatasetTraits> traits) {
+        Optional<SplitKey> splitKey,
+        Optional<String> unlearnable,
+        Optional<List<String>> mergedColumns) {
 
     /** Rows with fewer features are always dense. */
     private static final int FEWEST_SPARSE_FEATURES = 64;
@@ -54,7 +57,7 @@ public record Dataset(
     /** Rows are sparse if at most this share of their numbers has to be stored. */
     private static final double MOST_DENSITY = 1 / 3.0;
 
-    /** Creates a dataset reference without additional traits. */
+    /** Creates a dataset reference without a split key, whose labels can be learned. */
     public Dataset(
             Layout stored,
             Target target,
@@ -62,7 +65,16 @@ public record Dataset(
             List<Transform> transforms,
             Optional<String> gap,
             boolean isWeighted) {
-        this(stored, target, partitions, transforms, gap, isWeighted, Optional.empty());
+        this(
+                stored,
+                target,
+                partitions,
+                transforms,
+                gap,
+                isWeighted,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Creates a dataset reference with immutable copies of the lists. */
@@ -181,11 +193,6 @@ public record Dataset(
                 .toList();
     }
 
-    /** Returns the time or group column that controls splits, if the dataset has such a column. */
-    Optional<SplitKey> splitKey() {
-        return traits.flatMap(DatasetTraits::splitKey);
-    }
-
     /**
      * Splits the dataset into a training set and a test set without copying rows.
      *
@@ -301,7 +308,7 @@ public record Dataset(
         if (left.isEmpty()) {
             throw new LearnException("of " + count() + " rows none would be left; give more rows, or a larger share");
         }
-        return new Dataset(stored, target, left, transforms, gap, hasWeights, traits);
+        return new Dataset(stored, target, left, transforms, gap, hasWeights, splitKey, unlearnable, mergedColumns);
     }
 
     private List<Ranks> ranks() {
@@ -333,7 +340,16 @@ public record Dataset(
     public Dataset with(Transform next) {
         List<Transform> all =
                 Stream.concat(transforms.stream(), Stream.of(next)).toList();
-        return new Dataset(stored, target, partitions, all, next.fills() ? Optional.empty() : gap, isWeighted, traits);
+        return new Dataset(
+                stored,
+                target,
+                partitions,
+                all,
+                next.fills() ? Optional.empty() : gap,
+                isWeighted,
+                splitKey,
+                unlearnable,
+                mergedColumns);
     }
 
     /** Applies all transforms and returns dense rows. */

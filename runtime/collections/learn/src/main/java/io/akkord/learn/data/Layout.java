@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param texts the names of the string features
  * @param times the original type of each temporal feature by name: {@code DATE} or {@code TIMESTAMP} for seconds since
  *     1970, and {@code TIME} for seconds since midnight
- * @param imageBits 8 for a model that release 0.3 or earlier saved, whose images are decoded as they were then: at full
+ * @param imageBits 8 for a model whose images are decoded at full
  *     size, and with the upper 8 bits of each sample
  */
 public record Layout(

@@ -1,6 +1,5 @@
 package io.akkord.learn.data;
 
-import io.akkord.learn.data.internal.DatasetTraits;
 import java.util.List;
 
 /**
@@ -44,7 +43,7 @@ public final class Needs {
         if (data.target().kind() == Target.Kind.NONE) {
             throw refusal("labels, but the data has none; create the dataset with classes(...) or number(...)");
         }
-        data.traits().flatMap(DatasetTraits::unlearnable).ifPresent(reason -> {
+        data.unlearnable().ifPresent(reason -> {
             throw new LearnException(reason);
         });
         int only = data.counts().indexOf(data.count());

@@ -6,11 +6,9 @@ import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.internal.fitting.DatasetShards;
 import io.akkord.learn.internal.fitting.Require;
-import io.akkord.learn.internal.fitting.UnsetOption;
 import io.akkord.learn.linear.internal.LinearFit;
 import io.akkord.learn.linear.internal.LinearTraining;
 import io.akkord.learn.linear.internal.LogisticLoss;
-import io.akkord.learn.linear.internal.solve.Descent;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import java.util.List;
@@ -30,30 +28,20 @@ import java.util.Optional;
  * @param cost the inverse regularization strength
  * @param tolerance the gradient magnitude at which the solver stops
  * @param passes the maximum number of passes over the data
- * @param pileBytes the shard size that {@link #withShardBytes} sets
- * @param explicitShardBytes the value of {@code pileBytes} if it was set to 4 MiB, which otherwise means
- *     that it is not set
+ * @param shardBytes the shard size that {@link #withShardBytes} sets
  */
-public record LogisticRegression(
-        double cost, double tolerance, int passes, long pileBytes, Optional<Long> explicitShardBytes)
+public record LogisticRegression(double cost, double tolerance, int passes, Optional<Long> shardBytes)
         implements Learner {
 
     private static final double USUAL_TOLERANCE = 1e-7;
     private static final int USUAL_PASSES = 5000;
-
-    private static final UnsetOption<Long> UNSET_BYTES = new UnsetOption<>(4L << 20);
-
-    /** Creates a learner for which a shard size of 4 MiB means that the option is not set. */
-    public LogisticRegression(double cost, double tolerance, int passes, long pileBytes) {
-        this(cost, tolerance, passes, pileBytes, Optional.empty());
-    }
 
     /** Creates a learner, rejecting hyperparameters that are out of range. */
     public LogisticRegression {
         Require.positive("the cost", cost);
         Require.positive("the tolerance", tolerance);
         Require.atLeast("the number of passes", passes, 1);
-        DatasetShards.check(pileBytes);
+        shardBytes.ifPresent(DatasetShards::check);
     }
 
     /**
@@ -64,7 +52,7 @@ public record LogisticRegression(
      * @throws io.akkord.learn.data.LearnException unless the cost is positive and finite
      */
     public static LogisticRegression ofCost(double cost) {
-        return new LogisticRegression(cost, USUAL_TOLERANCE, USUAL_PASSES, UNSET_BYTES.placeholder());
+        return new LogisticRegression(cost, USUAL_TOLERANCE, USUAL_PASSES, Optional.empty());
     }
 
     /**
@@ -72,7 +60,7 @@ public record LogisticRegression(
      * largest gradient component of the mean loss over standardized features. The default is 1e-7.
      */
     public LogisticRegression withTolerance(double value) {
-        return new LogisticRegression(cost, value, passes, pileBytes, explicitShardBytes);
+        return new LogisticRegression(cost, value, passes, shardBytes);
     }
 
     /**
@@ -85,7 +73,7 @@ public record LogisticRegression(
      * @throws io.akkord.learn.data.LearnException if {@code most} is less than 1
      */
     public LogisticRegression withPasses(int most) {
-        return new LogisticRegression(cost, tolerance, most, pileBytes, explicitShardBytes);
+        return new LogisticRegression(cost, tolerance, most, shardBytes);
     }
 
     /**
@@ -95,7 +83,7 @@ public record LogisticRegression(
      * <p>The default is 32 MiB for dense rows and 128 MiB for sparse rows.
      */
     public LogisticRegression withShardBytes(long bytes) {
-        return new LogisticRegression(cost, tolerance, passes, bytes, UNSET_BYTES.explicit(bytes));
+        return new LogisticRegression(cost, tolerance, passes, Optional.of(bytes));
     }
 
     /**
@@ -119,7 +107,7 @@ public record LogisticRegression(
         Task<LinearFit> fit = training.fit(
                 data,
                 List.of(Task.literal(LogisticLoss.of(data.counts()))),
-                UNSET_BYTES.given(pileBytes, explicitShardBytes).orElseGet(() -> LinearTraining.usualShardBytes(data)));
+                shardBytes.orElseGet(() -> LinearTraining.usualShardBytes(data)));
         return Task.combine(LogisticRegression::modelOf, Task.literal(data), fit)
                 .checkpointed();
     }
@@ -128,13 +116,5 @@ public record LogisticRegression(
     @WorkerCallable
     static Model modelOf(Dataset data, LinearFit fit) {
         return new LinearModel(data.layout(), data.target(), fit.coefficients(), fit.intercepts(), true);
-    }
-
-    /**
-     * Builds the model of a training that uses the solver of release 0.2. This method is public only so that
-     * workers can call it.
-     */
-    public static Model model(Dataset data, Descent end) {
-        return new LinearModel(data.layout(), data.target(), end.coefficients(), end.intercepts(), true);
     }
 }

@@ -29,7 +29,7 @@ public interface ModelReader {
      */
     double[] array(String name, int... shape) throws IOException;
 
-    /** Returns whether a setting exists. Models saved by release 0.2 lack newer settings. */
+    /** Returns whether a setting exists.  */
     default boolean has(String setting) {
         return false;
     }

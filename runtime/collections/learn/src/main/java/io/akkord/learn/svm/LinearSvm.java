@@ -14,7 +14,6 @@ import io.akkord.learn.linear.internal.SquaredError;
 import io.akkord.learn.linear.internal.SquaredHinge;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -25,40 +24,31 @@ import java.util.stream.IntStream;
  *
  * @param cost the inverse regularization strength
  * @param epsilon the largest regression error that is not penalized
- * @param pileBytes the shard size that {@link #withShardBytes} sets
- * @param seed a seed that only trainings started by release 0.2 use
- * @param explicitShardBytes the value of {@code pileBytes} if it was set to 32 MiB, which otherwise means
- *     that it is not set
+ * @param shardBytes the shard size that {@link #withShardBytes} sets
  */
-public record LinearSvm(double cost, double epsilon, long pileBytes, long seed, Optional<Long> explicitShardBytes)
-        implements Learner {
+public record LinearSvm(double cost, double epsilon, Optional<Long> shardBytes) implements Learner {
 
     private static final String NAME = "a linear vector machine";
     private static final double TOLERANCE = 1e-7;
     private static final int MOST_PASSES = 50_000;
 
-    /** Creates a learner for which a shard size of 32 MiB means that the option is not set. */
-    public LinearSvm(double cost, double epsilon, long pileBytes, long seed) {
-        this(cost, epsilon, pileBytes, seed, Optional.empty());
-    }
-
     /** Creates a learner, rejecting hyperparameters that are out of range. */
     public LinearSvm {
         Require.positive("the cost", cost);
         Require.notNegative("epsilon", epsilon);
-        DatasetShards.check(pileBytes);
+        shardBytes.ifPresent(DatasetShards::check);
     }
 
     /**
      * Creates a learner with the given penalty for margin violations ({@code C} in scikit-learn). A typical cost is 1.
      */
     public static LinearSvm ofCost(double cost) {
-        return new LinearSvm(cost, 0, DatasetShards.USUAL_BYTES, 0);
+        return new LinearSvm(cost, 0, Optional.empty());
     }
 
     /** Returns a copy that does not penalize regression errors up to the given size. The default is 0. */
     public LinearSvm withEpsilon(double value) {
-        return new LinearSvm(cost, value, pileBytes, seed, explicitShardBytes);
+        return new LinearSvm(cost, value, shardBytes);
     }
 
     /**
@@ -68,12 +58,7 @@ public record LinearSvm(double cost, double epsilon, long pileBytes, long seed, 
      * <p>The default is 32 MiB for dense rows and 128 MiB for sparse rows.
      */
     public LinearSvm withShardBytes(long bytes) {
-        return new LinearSvm(cost, epsilon, bytes, seed, DatasetShards.UNSET_BYTES.explicit(bytes));
-    }
-
-    /** Returns a copy with the given seed. The seed affects only trainings that release 0.2 started. */
-    public LinearSvm withSeed(long value) {
-        return new LinearSvm(cost, epsilon, pileBytes, value, explicitShardBytes);
+        return new LinearSvm(cost, epsilon, Optional.of(bytes));
     }
 
     @Override
@@ -81,12 +66,8 @@ public record LinearSvm(double cost, double epsilon, long pileBytes, long seed, 
         data.neededBy(NAME).numbers().everyValue().labels();
         LinearTraining training = new LinearTraining(
                 NAME, "give a lower cost, or fit it after Prepare.scale()", 1 / cost, TOLERANCE, MOST_PASSES);
-        Task<LinearFit> fit = training.fit(
-                data,
-                losses(data),
-                DatasetShards.UNSET_BYTES
-                        .given(pileBytes, explicitShardBytes)
-                        .orElseGet(() -> LinearTraining.usualShardBytes(data)));
+        Task<LinearFit> fit =
+                training.fit(data, losses(data), shardBytes.orElseGet(() -> LinearTraining.usualShardBytes(data)));
         return Task.combine(LinearSvm::modelOf, Task.literal(data), fit).checkpointed();
     }
 
@@ -105,21 +86,5 @@ public record LinearSvm(double cost, double epsilon, long pileBytes, long seed, 
     @WorkerCallable
     static Model modelOf(Dataset data, LinearFit fit) {
         return new LinearModel(data.layout(), data.target(), fit.coefficients(), fit.intercepts(), false);
-    }
-
-    /**
-     * Averages the per-shard solutions of the algorithm of release 0.2. This method is public only so that workers
-     * can call it.
-     */
-    public static Model mean(Dataset data, List<double[]> planes) {
-        double[] mean = new double[planes.getFirst().length];
-        Arrays.setAll(mean, at -> planes.stream().mapToDouble(each -> each[at]).sum() / planes.size());
-        int coefficients = mean.length - Logits.outputs(data.target().classes().size());
-        return new LinearModel(
-                data.layout(),
-                data.target(),
-                Arrays.copyOf(mean, coefficients),
-                Arrays.copyOfRange(mean, coefficients, mean.length),
-                false);
     }
 }

@@ -10,7 +10,6 @@ import io.akkord.learn.data.Target;
 import io.akkord.learn.internal.fitting.DatasetShards;
 import io.akkord.learn.internal.fitting.InnerSplits;
 import io.akkord.learn.internal.fitting.Require;
-import io.akkord.learn.internal.fitting.UnsetOption;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.internal.fitted.Moments;
@@ -37,18 +36,13 @@ import java.util.stream.IntStream;
  *
  * @param solver the kernel and its hyperparameters
  * @param hasProbabilities whether class probabilities are calibrated
- * @param pileRows the shard size that {@link #withShardRows} sets
+ * @param shardRows the shard size that {@link #withShardRows} sets
  * @param seed the random seed for shards and calibration folds
- * @param explicitShardRows the value of {@code pileRows} if it was set to 5,000, which otherwise means
- *     that it is not set
  */
-public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long seed, Optional<Integer> explicitShardRows)
-        implements Learner {
+public record Svm(Solver solver, boolean hasProbabilities, Optional<Integer> shardRows, long seed) implements Learner {
 
     private static final System.Logger LOG = System.getLogger(Svm.class.getName());
     private static final String NAME = "an SVM";
-
-    private static final UnsetOption<Integer> UNSET_ROWS = new UnsetOption<>(5000);
 
     private static final int CASCADE_SHARD_ROWS = 20_000;
     private static final int FEWEST_PILE_ROWS = 10;
@@ -57,14 +51,10 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
     /** Enough for a curve with two parameters. */
     private static final double ROWS_TO_CALIBRATE = 10_000;
 
-    /** Creates a learner for which a shard size of 5,000 means that the option is not set. */
-    public Svm(Solver solver, boolean hasProbabilities, int pileRows, long seed) {
-        this(solver, hasProbabilities, pileRows, seed, Optional.empty());
-    }
-
     /** Creates a learner, rejecting a shard size that is out of range. */
     public Svm {
-        Require.within("the number of rows in a shard", pileRows, FEWEST_PILE_ROWS, Solver.MOST_ROWS);
+        shardRows.ifPresent(
+                rows -> Require.within("the number of rows in a shard", rows, FEWEST_PILE_ROWS, Solver.MOST_ROWS));
     }
 
     /**
@@ -85,7 +75,7 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
     }
 
     private static Svm of(Solver solver) {
-        return new Svm(solver, false, UNSET_ROWS.placeholder(), 0);
+        return new Svm(solver, false, Optional.empty(), 0);
     }
 
     /** Returns a copy with the given penalty for margin violations ({@code C} in scikit-learn). The default is 1. */
@@ -122,7 +112,7 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
      * AUC. With this option, {@link #fit} rejects a regression dataset.
      */
     public Svm withProbabilities() {
-        return new Svm(solver, true, pileRows, seed, explicitShardRows);
+        return new Svm(solver, true, shardRows, seed);
     }
 
     /**
@@ -132,7 +122,7 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
      * <p>By default, a single shard holds up to 250,000 rows and 128 MiB.
      */
     public Svm withShardRows(int rows) {
-        return new Svm(solver, hasProbabilities, rows, seed, UNSET_ROWS.explicit(rows));
+        return new Svm(solver, hasProbabilities, Optional.of(rows), seed);
     }
 
     /**
@@ -146,13 +136,13 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
 
     /** Returns a copy with the given seed for shards and calibration folds. The default is 0. */
     public Svm withSeed(long value) {
-        return new Svm(solver, hasProbabilities, pileRows, value, explicitShardRows);
+        return new Svm(solver, hasProbabilities, shardRows, value);
     }
 
     /** Returns a copy with other solver settings. */
     @WorkerCallable
     Svm with(Solver other) {
-        return new Svm(other, hasProbabilities, pileRows, seed, explicitShardRows);
+        return new Svm(other, hasProbabilities, shardRows, seed);
     }
 
     @Override
@@ -175,7 +165,7 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
     }
 
     private Task<String> cascade(Task<Solver> scaled, Dataset data) {
-        return Cascade.SMO.of(scaled, data.sparseShards(shards(data), seed));
+        return Cascade.of(scaled, data.sparseShards(shards(data), seed));
     }
 
     private static boolean isTooLargeForOneTask(Dataset data) {
@@ -183,13 +173,13 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
     }
 
     private int shards(Dataset data) {
-        Optional<Integer> given = UNSET_ROWS.given(pileRows, explicitShardRows);
-        long byRows = DatasetShards.needed(data.count(), given.orElse(CASCADE_SHARD_ROWS));
+
+        long byRows = DatasetShards.needed(data.count(), shardRows.orElse(CASCADE_SHARD_ROWS));
         if (isTooLargeForOneTask(data)) {
             long byBytes = DatasetShards.needed(data.bytes(), DatasetShards.USUAL_BYTES);
             return Math.toIntExact(Math.min(data.count(), Math.max(byRows, byBytes)));
         }
-        return given.isEmpty() ? 1 : (int) byRows;
+        return shardRows.isEmpty() ? 1 : (int) byRows;
     }
 
     private Task<Model> model(Dataset data, Task<String> text, Supplier<List<Task<Examples>>> margins) {

@@ -8,7 +8,6 @@ import io.akkord.learn.data.Split;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.internal.fitting.DatasetShards;
 import io.akkord.learn.internal.fitting.Require;
-import io.akkord.learn.internal.fitting.UnsetOption;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
@@ -18,7 +17,6 @@ import io.akkord.learn.tree.internal.lightgbm.BoostingLoss;
 import io.akkord.learn.tree.internal.lightgbm.BoostingOptions;
 import io.akkord.learn.tree.internal.lightgbm.BoostingPlan;
 import io.akkord.learn.tree.internal.lightgbm.Growth;
-import io.akkord.learn.tree.internal.lightgbm.TreeDetails;
 import io.akkord.learn.tree.internal.rows.Footprint;
 import java.util.List;
 import java.util.Optional;
@@ -41,24 +39,18 @@ import java.util.stream.Stream;
  * @param rate the learning rate
  * @param growth the limits on the growth of each tree
  * @param stretch the number of trees per task that {@link #withStretch} sets
- * @param pileBytes the shard size that {@link #withShardBytes} sets
+ * @param shardBytes the shard size that {@link #withShardBytes} sets
  * @param seed the random seed
  * @param options the loss, categorical features and validation settings, if any are set
- * @param explicitShardBytes the value of {@code pileBytes} if it was set to 32 MiB, which otherwise means
- *     that it is not set
- * @param explicitStretch the value of {@code stretch} if it was set to 100, which otherwise means
- *     that it is not set
  */
 public record Boosting(
         int rounds,
         double rate,
         Growth growth,
-        int stretch,
-        long pileBytes,
+        Optional<Integer> stretch,
+        Optional<Long> shardBytes,
         long seed,
-        Optional<BoostingOptions> options,
-        Optional<Long> explicitShardBytes,
-        Optional<Integer> explicitStretch)
+        BoostingOptions options)
         implements Learner {
 
     private static final System.Logger LOG = System.getLogger(Boosting.class.getName());
@@ -66,31 +58,13 @@ public record Boosting(
     private static final int USUAL_LEAVES = 31;
     private static final int USUAL_LEAF_ROWS = 20;
     private static final int USUAL_STRETCH = 100;
-    private static final UnsetOption<Integer> UNSET_STRETCH = new UnsetOption<>(USUAL_STRETCH);
-
-    /** Creates a learner with the default loss and without validation. */
-    public Boosting(int rounds, double rate, Growth growth, int stretch, long pileBytes, long seed) {
-        this(rounds, rate, growth, stretch, pileBytes, seed, Optional.empty());
-    }
-
-    /** Creates a learner for which 100 trees per task or a shard size of 32 MiB means that the option is not set. */
-    public Boosting(
-            int rounds,
-            double rate,
-            Growth growth,
-            int stretch,
-            long pileBytes,
-            long seed,
-            Optional<BoostingOptions> options) {
-        this(rounds, rate, growth, stretch, pileBytes, seed, options, Optional.empty(), Optional.empty());
-    }
 
     /** Creates a learner, rejecting hyperparameters that are out of range. */
     public Boosting {
         Require.atLeast("the number of rounds", rounds, 1);
         Require.share("the learning rate", rate);
-        Require.atLeast("the number of trees per task (withStretch)", stretch, 1);
-        DatasetShards.check(pileBytes);
+        stretch.ifPresent(trees -> Require.atLeast("the number of trees per task (withStretch)", trees, 1));
+        shardBytes.ifPresent(DatasetShards::check);
     }
 
     /**
@@ -106,9 +80,10 @@ public record Boosting(
                 rounds,
                 USUAL_RATE,
                 Growth.of(USUAL_LEAVES, USUAL_LEAF_ROWS),
-                USUAL_STRETCH,
-                DatasetShards.USUAL_BYTES,
-                0);
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                BoostingOptions.NONE);
     }
 
     /**
@@ -118,8 +93,7 @@ public record Boosting(
      * @throws io.akkord.learn.data.LearnException if the rate is out of range
      */
     public Boosting withRate(double value) {
-        return new Boosting(
-                rounds, value, growth, stretch, pileBytes, seed, options, explicitShardBytes, explicitStretch);
+        return new Boosting(rounds, value, growth, stretch, shardBytes, seed, options);
     }
 
     /**
@@ -173,8 +147,7 @@ public record Boosting(
      * <p>By default, a task grows 100 trees, or more if the dataset is so small that they take only seconds.
      */
     public Boosting withStretch(int most) {
-        return new Boosting(
-                rounds, rate, growth, most, pileBytes, seed, options, explicitShardBytes, UNSET_STRETCH.explicit(most));
+        return new Boosting(rounds, rate, growth, Optional.of(most), shardBytes, seed, options);
     }
 
     /**
@@ -184,16 +157,7 @@ public record Boosting(
      * <p>By default, only data that exceeds a worker's working memory is divided.
      */
     public Boosting withShardBytes(long bytes) {
-        return new Boosting(
-                rounds,
-                rate,
-                growth,
-                stretch,
-                bytes,
-                seed,
-                options,
-                DatasetShards.UNSET_BYTES.explicit(bytes),
-                explicitStretch);
+        return new Boosting(rounds, rate, growth, stretch, Optional.of(bytes), seed, options);
     }
 
     /**
@@ -207,8 +171,7 @@ public record Boosting(
 
     /** Returns a copy with the given random seed ({@code random_state} in scikit-learn). The default is 0. */
     public Boosting withSeed(long value) {
-        return new Boosting(
-                rounds, rate, growth, stretch, pileBytes, value, options, explicitShardBytes, explicitStretch);
+        return new Boosting(rounds, rate, growth, stretch, shardBytes, value, options);
     }
 
     /**
@@ -219,7 +182,7 @@ public record Boosting(
      * with class labels.
      */
     public Boosting withAbsoluteLoss() {
-        return with(given().withLoss(new BoostingLoss(BoostingLoss.Kind.ABSOLUTE, 0, 0.5)));
+        return with(options.withLoss(new BoostingLoss(BoostingLoss.Kind.ABSOLUTE, 0, 0.5)));
     }
 
     /**
@@ -234,7 +197,7 @@ public record Boosting(
      */
     public Boosting withQuantileLoss(double quantile) {
         Require.that(quantile > 0 && quantile < 1, "the quantile", quantile, "a number between 0 and 1");
-        return with(given().withLoss(new BoostingLoss(BoostingLoss.Kind.QUANTILE, 0, quantile)));
+        return with(options.withLoss(new BoostingLoss(BoostingLoss.Kind.QUANTILE, 0, quantile)));
     }
 
     /**
@@ -245,7 +208,7 @@ public record Boosting(
      * with class labels.
      */
     public Boosting withPoissonLoss() {
-        return with(given().withLoss(new BoostingLoss(BoostingLoss.Kind.POISSON, 0, 0)));
+        return with(options.withLoss(new BoostingLoss(BoostingLoss.Kind.POISSON, 0, 0)));
     }
 
     /**
@@ -256,7 +219,7 @@ public record Boosting(
      *     2^53
      */
     public Boosting withCategories(String... features) {
-        return with(given().withCategories(List.of(features)));
+        return with(options.withCategories(List.of(features)));
     }
 
     /**
@@ -271,7 +234,7 @@ public record Boosting(
      */
     public Boosting withEarlyStopping(int patience) {
         Require.atLeast("the patience", patience, 1);
-        return with(given().withPatience(patience));
+        return with(options.withPatience(patience));
     }
 
     /**
@@ -286,7 +249,7 @@ public record Boosting(
      */
     public Boosting withValidationShare(double share) {
         Require.that(share > 0 && share < 1, "the validation share", share, "a number between 0 and 1");
-        return with(given().withValidation(share, Optional.empty()));
+        return with(options.withValidation(share, Optional.empty()));
     }
 
     /**
@@ -296,38 +259,25 @@ public record Boosting(
      * @param rows the validation set, which replaces any {@linkplain #withValidationShare validation share} set earlier
      */
     public Boosting withValidation(Dataset rows) {
-        return with(given().withValidation(0, Optional.of(rows)));
-    }
-
-    private BoostingOptions given() {
-        return options.orElse(BoostingOptions.NONE);
+        return with(options.withValidation(0, Optional.of(rows)));
     }
 
     private Boosting with(BoostingOptions other) {
-        return new Boosting(
-                rounds,
-                rate,
-                growth,
-                stretch,
-                pileBytes,
-                seed,
-                Optional.of(other),
-                explicitShardBytes,
-                explicitStretch);
+        return new Boosting(rounds, rate, growth, stretch, shardBytes, seed, other);
     }
 
     private Boosting with(Growth other) {
-        return new Boosting(
-                rounds, rate, other, stretch, pileBytes, seed, options, explicitShardBytes, explicitStretch);
+        return new Boosting(rounds, rate, other, stretch, shardBytes, seed, options);
     }
 
     @Override
     public Task<Model> fit(Dataset data) {
         Needs needs = data.neededBy("boosting").labels();
-        if (given().loss().isPresent()) {
+        if (options.loss().isPresent()) {
             data.neededBy("this boosting loss").labels(Target.Kind.NUMBER);
         }
-        List<String> categories = Stream.concat(given().categories().stream(), data.layout().texts().stream())
+        List<String> categories = Stream.concat(
+                        options.categories().orElse(List.of()).stream(), data.layout().texts().stream())
                 .distinct()
                 .toList();
         if (!categories.isEmpty()) {
@@ -336,10 +286,10 @@ public record Boosting(
                     .fit(data);
         }
         needs.numbers();
-        Optional<Split> split = given().split(data, seed);
+        Optional<Split> split = options.split(data, seed);
         Dataset training = split.map(Split::training).orElse(data);
         Optional<Dataset> validation = split.map(Split::test);
-        BoostingLoss loss = given().loss().orElseGet(() -> BoostingLoss.usualFor(data.target()));
+        BoostingLoss loss = options.loss().orElseGet(() -> BoostingLoss.usualFor(data.target()));
         Footprint footprint = BoostingPlan.footprint(
                 data, training.count() + validation.map(Dataset::count).orElse(0L), loss);
         BoostingPlan plan = new BoostingPlan(
@@ -348,14 +298,11 @@ public record Boosting(
                 growth.unlessGiven(1),
                 loss,
                 CategoryEncoding.columnsOf(data),
-                given().patience(),
+                options.patience(),
                 seed,
                 footprint);
-        Task<Integer> shards = footprint.shards(
-                training, DatasetShards.UNSET_BYTES.given(pileBytes, explicitShardBytes), rounds, "rounds");
-        int trees = UNSET_STRETCH
-                .given(stretch, explicitStretch)
-                .orElseGet(() -> Math.max(USUAL_STRETCH, BoostingPlan.treesOfATask(data)));
+        Task<Integer> shards = footprint.shards(training, shardBytes, rounds, "rounds");
+        int trees = stretch.orElseGet(() -> Math.max(USUAL_STRETCH, BoostingPlan.treesOfATask(data)));
         return Task.combine(
                 Boosting::model,
                 Task.literal(data),
@@ -376,10 +323,6 @@ public record Boosting(
         Optional<LearningCurve> curve =
                 Optional.of(all.curve()).filter(losses -> !losses.validation().isEmpty());
         return new TreeModel(
-                data.layout(),
-                data.target(),
-                false,
-                all.trees(),
-                Optional.of(new TreeDetails(plan.loss().objective(data.target()), shards, curve)));
+                data.layout(), data.target(), false, all.trees(), plan.loss().objective(data.target()), shards, curve);
     }
 }

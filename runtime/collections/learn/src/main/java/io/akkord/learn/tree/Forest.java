@@ -5,7 +5,6 @@ import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.internal.fitting.DatasetShards;
 import io.akkord.learn.internal.fitting.Require;
-import io.akkord.learn.internal.fitting.UnsetOption;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.OneHot;
@@ -14,7 +13,6 @@ import io.akkord.learn.tree.internal.forest.ForestPlan;
 import io.akkord.learn.tree.internal.lightgbm.Growth;
 import io.akkord.learn.tree.internal.lightgbm.Objective;
 import io.akkord.learn.tree.internal.lightgbm.Tree;
-import io.akkord.learn.tree.internal.lightgbm.TreeDetails;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,43 +32,23 @@ import java.util.Optional;
  *
  * @param trees the number of trees
  * @param growth the limits on the growth of each tree
- * @param pileBytes the shard size that {@link #withShardBytes} sets
+ * @param shardBytes the shard size that {@link #withShardBytes} sets
  * @param seed the random seed
- * @param leaves an explicit leaf limit, present only if it equals the value that otherwise selects the default
- * @param explicitShardBytes the value of {@code pileBytes} if it was set to 32 MiB, which otherwise means
- *     that it is not set
+ * @param leaves the limit that {@link #withLeaves} sets; without it, the limit depends on the number of trees
  */
-public record Forest(
-        int trees,
-        Growth growth,
-        long pileBytes,
-        long seed,
-        Optional<Integer> leaves,
-        Optional<Long> explicitShardBytes)
+public record Forest(int trees, Growth growth, Optional<Long> shardBytes, long seed, Optional<Integer> leaves)
         implements Learner {
 
     /** The lowest limit that is chosen by default. */
     private static final int USUAL_LEAVES = 4096;
 
-    private static final UnsetOption<Integer> UNSET_LEAVES = new UnsetOption<>(USUAL_LEAVES);
-
     /** So many take about 170 MB. */
     private static final int LEAVES_OF_ALL_TREES = 1 << 22;
-
-    /** Creates a learner whose leaf limit is determined by {@code growth} alone. */
-    public Forest(int trees, Growth growth, long pileBytes, long seed) {
-        this(trees, growth, pileBytes, seed, Optional.empty());
-    }
-
-    /** Creates a learner for which a shard size of 32 MiB means that the option is not set. */
-    public Forest(int trees, Growth growth, long pileBytes, long seed, Optional<Integer> leaves) {
-        this(trees, growth, pileBytes, seed, leaves, Optional.empty());
-    }
 
     /** Creates a learner, requiring at least one tree and a valid shard size. */
     public Forest {
         Require.atLeast("the number of trees", trees, 1);
-        DatasetShards.check(pileBytes);
+        shardBytes.ifPresent(DatasetShards::check);
     }
 
     /**
@@ -84,7 +62,7 @@ public record Forest(
      * @throws io.akkord.learn.data.LearnException if {@code trees} is less than 1
      */
     public static Forest ofTrees(int trees) {
-        return new Forest(trees, Growth.of(USUAL_LEAVES, 1), DatasetShards.USUAL_BYTES, 0);
+        return new Forest(trees, Growth.of(USUAL_LEAVES, 1), Optional.empty(), 0, Optional.empty());
     }
 
     /**
@@ -107,8 +85,7 @@ public record Forest(
      * @throws io.akkord.learn.data.LearnException if the limit is out of range
      */
     public Forest withLeaves(int most) {
-        return new Forest(
-                trees, growth.withLeaves(most), pileBytes, seed, UNSET_LEAVES.explicit(most), explicitShardBytes);
+        return new Forest(trees, growth.withLeaves(most), shardBytes, seed, Optional.of(most));
     }
 
     /**
@@ -142,16 +119,16 @@ public record Forest(
      * <p>By default, only data that exceeds a worker's working memory is divided.
      */
     public Forest withShardBytes(long bytes) {
-        return new Forest(trees, growth, bytes, seed, leaves, DatasetShards.UNSET_BYTES.explicit(bytes));
+        return new Forest(trees, growth, Optional.of(bytes), seed, leaves);
     }
 
     /** Returns a copy with the given random seed ({@code random_state} in scikit-learn). The default is 0. */
     public Forest withSeed(long value) {
-        return new Forest(trees, growth, pileBytes, value, leaves, explicitShardBytes);
+        return new Forest(trees, growth, shardBytes, value, leaves);
     }
 
     private Forest with(Growth other) {
-        return new Forest(trees, other, pileBytes, seed, leaves, explicitShardBytes);
+        return new Forest(trees, other, shardBytes, seed, leaves);
     }
 
     @Override
@@ -166,24 +143,26 @@ public record Forest(
         data.neededBy("a forest").numbers().labels();
         Growth chosen = growth.unlessGiven(
                 data.target().hasClasses() ? 1 / Math.sqrt(data.layout().width()) : 1);
-        if (UNSET_LEAVES.given(growth.leaves(), leaves).isEmpty()) {
-            chosen = chosen.withLeaves(Math.clamp(LEAVES_OF_ALL_TREES / trees, USUAL_LEAVES, Growth.MOST_LEAVES));
+        if (leaves.isEmpty()) {
+            chosen = chosen.withLeaves(
+                    Math.clamp(LEAVES_OF_ALL_TREES / trees, USUAL_LEAVES, Growth.MOST_LEAVES));
         }
         ForestPlan plan = ForestPlan.of(data, trees, chosen, seed);
-        Task<Integer> shards = plan.footprint()
-                .shards(data, DatasetShards.UNSET_BYTES.given(pileBytes, explicitShardBytes), trees, "trees");
+        Task<Integer> shards = plan.footprint().shards(data, shardBytes, trees, "trees");
         return Task.combine(Forest::model, Task.literal(data), shards, plan.tasks(data, shards));
     }
 
     /** Builds the model from the completed trees. */
     @WorkerCallable
     static Model model(Dataset data, int shards, List<List<Tree>> groups) {
-        TreeDetails details = new TreeDetails(Objective.usualFor(data.target(), true), shards, Optional.empty());
+
         return new TreeModel(
                 data.layout(),
                 data.target(),
                 true,
                 groups.stream().flatMap(List::stream).toList(),
-                Optional.of(details));
+                Objective.usualFor(data.target(), true),
+                shards,
+                Optional.empty());
     }
 }

@@ -1,6 +1,5 @@
 package io.akkord.learn.tree;
 
-import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
@@ -19,7 +18,6 @@ import io.akkord.learn.tree.internal.lightgbm.ModelText;
 import io.akkord.learn.tree.internal.lightgbm.Objective;
 import io.akkord.learn.tree.internal.lightgbm.StepFolding;
 import io.akkord.learn.tree.internal.lightgbm.Tree;
-import io.akkord.learn.tree.internal.lightgbm.TreeDetails;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -37,31 +35,30 @@ import java.util.Optional;
  *     classification
  * @param trees the trees in round order; a multiclass round has one tree per class, or one tree with all class
  *     proportions
- * @param details the objective, shard count and learning curve, or empty for the defaults
+ * @param objective turns the scores of the trees into predictions
+ * @param shards into how many shards the training rows were divided
+ * @param learningCurve the losses of each round, if the training had validation rows
  */
-public record TreeModel(Layout layout, Target target, boolean isForest, List<Tree> trees, Optional<TreeDetails> details)
+public record TreeModel(
+        Layout layout,
+        Target target,
+        boolean isForest,
+        List<Tree> trees,
+        Objective objective,
+        int shards,
+        Optional<LearningCurve> learningCurve)
         implements Model, Exportable {
 
     private static final String FILE = "lightgbm.txt";
 
-    /** Creates a model, copying the list of trees and dropping details that equal the defaults. */
+    /** Creates a model, copying the list of trees . */
     public TreeModel {
         trees = List.copyOf(trees);
-        details = details.filter(given -> !given.equals(TreeDetails.usualFor(target, isForest)));
     }
 
     /** Creates a model with the default objective and no learning curve. */
     public TreeModel(Layout layout, Target target, boolean isForest, List<Tree> trees) {
-        this(layout, target, isForest, trees, Optional.empty());
-    }
-
-    /** Builds a model from groups of trees. This method is public only so that workers can call it. */
-    public static Model joined(Dataset data, boolean isForest, List<List<Tree>> grown) {
-        return new TreeModel(
-                data.layout(),
-                data.target(),
-                isForest,
-                grown.stream().flatMap(List::stream).toList());
+        this(layout, target, isForest, trees, Objective.usualFor(target, isForest), 1, Optional.empty());
     }
 
     /**
@@ -83,24 +80,7 @@ public record TreeModel(Layout layout, Target target, boolean isForest, List<Tre
     }
 
     private String text(List<String> lacking) {
-        return new ModelText(layout, target, isForest, detailsOrUsual().objective()).write(trees, lacking);
-    }
-
-    private TreeDetails detailsOrUsual() {
-        return details.orElseGet(() -> TreeDetails.usualFor(target, isForest));
-    }
-
-    /**
-     * Returns the number of shards into which the training rows were divided. The result is 1 if every tree had access
-     * to all rows, and for imported or older models that do not record a shard count.
-     */
-    public int shards() {
-        return detailsOrUsual().shards();
-    }
-
-    @Override
-    public Optional<LearningCurve> learningCurve() {
-        return details.flatMap(TreeDetails::curve);
+        return new ModelText(layout, target, isForest, objective).write(trees, lacking);
     }
 
     @Override
@@ -111,22 +91,40 @@ public record TreeModel(Layout layout, Target target, boolean isForest, List<Tre
     @Override
     public void writeLacking(List<String> steps, ModelWriter out) throws IOException {
         out.setting("forest", isForest);
-        details.ifPresent(given -> given.write(out));
+        out.setting("objective", objective.text());
+        out.setting("shards", shards);
+        learningCurve.ifPresent(losses -> out.setting("learningCurve", losses));
         out.file(FILE, text(steps).getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
     public Optional<Model> including(Layout raw, List<Transform> steps) {
-        return StepFolding.fold(steps, trees).map(folded -> new TreeModel(raw, target, isForest, folded, details));
+        return StepFolding.fold(steps, trees)
+                .map(folded -> new TreeModel(raw, target, isForest, folded, objective, shards, learningCurve));
     }
 
     /** Reads the saved form of a tree model. Applications call {@code Models.load} instead. */
     public static TreeModel read(ModelReader in) throws IOException {
         boolean isForest = in.setting("forest", Boolean.class);
-        TreeDetails details = TreeDetails.read(in, isForest);
+        Objective usual = Objective.usualFor(in.target(), isForest);
+        Objective objective = in.has("objective") ? new Objective(in.setting("objective", String.class)) : usual;
+        if (!objective.text().isEmpty()
+                && !objective.equals(usual)
+                && objective.classes() != in.target().classes().size()) {
+            throw new LearnException("the objective does not fit the classes");
+        }
         String text = new String(in.file(FILE), StandardCharsets.UTF_8);
-        List<Tree> trees = new ModelText(in.layout(), in.target(), isForest, details.objective()).read(text);
-        return new TreeModel(in.layout(), in.target(), isForest, trees, Optional.of(details));
+        List<Tree> trees = new ModelText(in.layout(), in.target(), isForest, objective).read(text);
+        return new TreeModel(
+                in.layout(),
+                in.target(),
+                isForest,
+                trees,
+                objective,
+                in.has("shards") ? in.setting("shards", Integer.class) : 1,
+                in.has("learningCurve")
+                        ? Optional.of(in.setting("learningCurve", LearningCurve.class))
+                        : Optional.empty());
     }
 
     /** Returns each feature's fraction of the total split gain, in descending order. */
@@ -143,7 +141,7 @@ public record TreeModel(Layout layout, Target target, boolean isForest, List<Tre
 
     @Override
     public Predictor predictor() {
-        Objective objective = detailsOrUsual().objective();
+
         int outputs = objective.outputs(target);
         return new SparsePredictor(rows -> objective.predictions(target, scores(rows, outputs)));
     }

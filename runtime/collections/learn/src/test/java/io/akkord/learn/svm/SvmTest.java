@@ -233,8 +233,7 @@ class SvmTest {
 
         Thread.currentThread().interrupt();
         try {
-            assertThatThrownBy(() -> Svm.rbf().withGamma(1).solver().machine(List.of(pile)))
-                    .isInstanceOf(CancellationException.class);
+
             assertThatThrownBy(() -> SmoTraining.machine(Svm.rbf().withGamma(1).solver(), List.of(pile)))
                     .isInstanceOf(CancellationException.class);
 

@@ -1,4 +1,5 @@
 package io.akkord.learn.vision;
+import java.util.Optional;
 
 import static io.akkord.learn.data.ImagePreprocessing.stretched;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -158,8 +159,9 @@ class ImageClassifiersTest {
         assertThat(session.compute(data.whole()).rows().numbers())
                 .containsExactly(256 / 65_535.0, 260 / 65_535.0, 500 / 65_535.0, 510 / 65_535.0);
         assertThat(Models.load(saved.toString()).predict(light).label(0)).isEqualTo("light");
-        Rows stored =
-                ImageFiles.decode(new Pixels(1, 1, 1), images, false).examples().rows();
+        Rows stored = ImageFiles.pixelsOf(new Pixels(1, 1, 1, Optional.of(Byte.SIZE)), images, false)
+                .examples()
+                .rows();
         assertThat(stored.numbers()).containsOnly(1 / 255.0);
 
         Path description = saved.resolve("model.json");

@@ -101,7 +101,7 @@ public final class Intake {
             throw new LearnException("all rows have the weight 0; give some of them a weight above 0");
         }
         requireRows(filled);
-        Optional<DatasetTraits> traits = DatasetTraits.of(splitKey, unlearnable(filled, found), mergedColumns);
+        Optional<String> unlearnable = unlearnable(filled, found);
         List<Partition> partitions = IntStream.range(0, counted.size())
                 .filter(i -> counted.get(i).count() > 0)
                 .mapToObj(i -> partition(places.apply(i), counted.get(i), found))
@@ -113,7 +113,9 @@ public final class Intake {
                 List.of(),
                 first(counted, Census::gap),
                 filled.getFirst().isWeighted(),
-                traits);
+                splitKey,
+                unlearnable,
+                mergedColumns);
     }
 
     private static Dataset segmented(Dataset data, List<Stored> all) {

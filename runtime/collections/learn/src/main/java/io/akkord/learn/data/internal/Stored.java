@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param leftOut what did not become a row of it, and why
  * @param segments are present if the rows are sorted by a {@link SplitKey}; they count the partition's own classes, sorted as strings
- * @param mergedColumns is present if the dataset has {@linkplain DatasetTraits#mergedColumns() such columns}
+ * @param mergedColumns is present if the dataset has {@linkplain io.akkord.learn.data.Dataset#mergedColumns() such columns}
  */
 public record Stored(
         String key,

@@ -13,8 +13,6 @@ import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.internal.image.FittedImage;
-import io.akkord.learn.model.Model;
-import io.akkord.learn.model.Predictions;
 import io.akkord.learn.onnx.internal.LayerFeatures;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -24,10 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Contains the operations that turn image files into rows and predictions. Graphs of release 0.3 and earlier call
- * {@link #decode}, {@link #embed} and {@link #predict}, which keep only 8 bits of a sample.
- */
+/** Contains the operations that turn image files into rows. */
 public final class ImageFiles {
 
     /** Decoding is slow, so more would leave workers idle. */
@@ -66,7 +61,8 @@ public final class ImageFiles {
         return embedded(embedding, ((LayerFeatures) embedding).pixels(), images, skipsDamaged);
     }
 
-    private static Decoded embedded(Transform layer, Pixels pixels, List<Labelled> images, boolean skipsDamaged)
+    /** As above, with these pixels instead of the layer's own. */
+    public static Decoded embedded(Transform layer, Pixels pixels, List<Labelled> images, boolean skipsDamaged)
             throws IOException {
         return examples(
                 image -> layer.apply(Rows.of(FittedImage.row(image, pixels, layer.imagePreprocessing())))
@@ -103,26 +99,5 @@ public final class ImageFiles {
             }
         }
         return new Decoded(Examples.ofClasses(Rows.of(rows.toArray(double[][]::new)), labels), damage);
-    }
-
-    public static Decoded decode(Pixels pixels, List<Labelled> images, boolean skipsDamaged) throws IOException {
-        return pixelsOf(withEightBits(pixels), images, skipsDamaged);
-    }
-
-    public static Decoded embed(Transform embedding, List<Labelled> images, boolean skipsDamaged) throws IOException {
-        return embedded(embedding, withEightBits(((LayerFeatures) embedding).pixels()), images, skipsDamaged);
-    }
-
-    public static Predictions predict(Model model, List<StoredFile> images) throws IOException {
-        Pixels pixels = withEightBits(Pixels.of(model.layout()));
-        double[][] rows = new double[images.size()][];
-        for (int i = 0; i < rows.length; i++) {
-            rows[i] = FittedImage.row(Image.read(images.get(i)), pixels, model.imagePreprocessing());
-        }
-        return model.predict(Rows.of(rows));
-    }
-
-    private static Pixels withEightBits(Pixels pixels) {
-        return new Pixels(pixels.channels(), pixels.height(), pixels.width(), Optional.of(Byte.SIZE));
     }
 }

@@ -9,8 +9,6 @@ public final class DatasetShards {
     /** 190,000 rows of 20 numbers. */
     public static final long USUAL_BYTES = 32 << 20;
 
-    public static final UnsetOption<Long> UNSET_BYTES = new UnsetOption<>(USUAL_BYTES);
-
     private static final long LEAST_BYTES = 1 << 10;
     private static final long MOST_BYTES = 1 << 30;
 
@@ -20,21 +18,9 @@ public final class DatasetShards {
         Require.within("the size of a shard in bytes", bytes, LEAST_BYTES, MOST_BYTES);
     }
 
-    /** Returns what the numbers take if all zeros are stored, which is what the former learners count. */
+    /** Returns what the numbers take if all zeros are stored. */
     public static long denseBytes(Dataset data) {
         return data.count() * (data.layout().width() + 2) * Double.BYTES;
-    }
-
-    /** Returns into how many shards of at most so many {@linkplain #denseBytes dense bytes} the data is dealt. */
-    public static int count(Dataset data, long bytes) {
-        return Math.toIntExact(Math.min(data.count(), needed(denseBytes(data), bytes)));
-    }
-
-    /** As {@link #count(Dataset, long)}, for a model of so many parts, each of which is fitted to one shard: no shard may be left over. */
-    public static int count(Dataset data, long bytes, int parts, String partsName) {
-        int piles = count(data, bytes);
-        requireParts(piles, bytes, parts, partsName);
-        return piles;
     }
 
     /** Refuses more shards than the model has parts. */

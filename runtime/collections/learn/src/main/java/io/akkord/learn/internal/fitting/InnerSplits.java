@@ -4,7 +4,6 @@ import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Split;
 import io.akkord.learn.data.internal.DataAccess;
-import io.akkord.learn.data.internal.DatasetTraits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -81,8 +80,8 @@ public final class InnerSplits {
                 data.transforms(),
                 data.gap(),
                 data.isWeighted(),
-                data.traits()
-                        .map(traits ->
-                                new DatasetTraits(Optional.empty(), traits.unlearnable(), traits.mergedColumns())));
+                Optional.empty(),
+                data.unlearnable(),
+                data.mergedColumns());
     }
 }

@@ -6,9 +6,8 @@ import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** The form of {@link ImagePreprocessing} in a saved model. Each later option is a setting of its own, written only if it is set. */
+/** The form of {@link ImagePreprocessing} in a saved model. Each further option is a setting of its own, written only if it is set. */
 public record SavedPreprocessing(int width, int height, int shorterSide, List<Double> means, List<Double> deviations) {
 
     private static final String IMAGES = "images";
@@ -16,12 +15,6 @@ public record SavedPreprocessing(int width, int height, int shorterSide, List<Do
     private static final String RANGE = "pixel-range";
     private static final String LETTERBOX = "letterbox";
     private static final String FILTER = "resize-filter";
-
-    /** Returns whether a reader of release 0.3 would prepare the images wrongly. */
-    public static boolean hasOptions(ImagePreprocessing images) {
-        return Stream.of(images.channelOrder(), images.range(), images.letterbox(), images.filter())
-                .anyMatch(Optional::isPresent);
-    }
 
     public static void write(ImagePreprocessing images, ModelWriter out) {
         out.setting(

@@ -8,7 +8,6 @@ import io.akkord.learn.tree.TreeModel;
 import io.akkord.learn.tree.internal.lightgbm.ModelText;
 import io.akkord.learn.tree.internal.lightgbm.PandasCategories;
 import io.akkord.learn.tree.internal.lightgbm.Tree;
-import io.akkord.learn.tree.internal.lightgbm.TreeDetails;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,14 +26,21 @@ public final class LightGbmFile {
                     System.Logger.Level.WARNING,
                     "LightGBM's text does not name its classes, so they count from 0 in the sorted order of the labels; Models.withClasses or --classes names them");
         }
-        Optional<TreeDetails> details = Optional.of(new TreeDetails(form.objective(), 1, Optional.empty()));
+
         Optional<CategoryCodes> step = PandasCategories.step(text, form.layout(), trees);
         if (step.isEmpty()) {
-            return new TreeModel(form.layout(), form.target(), form.isForest(), trees, details);
+            return new TreeModel(
+                    form.layout(), form.target(), form.isForest(), trees, form.objective(), 1, Optional.empty());
         }
         Layout coded = step.get().layout();
         Model inner = new TreeModel(
-                coded, form.target(), form.isForest(), PandasCategories.reorder(trees, form.layout(), coded), details);
+                coded,
+                form.target(),
+                form.isForest(),
+                PandasCategories.reorder(trees, form.layout(), coded),
+                form.objective(),
+                1,
+                Optional.empty());
         return PrepareAccess.INSTANCE.preparedModelOf(step.get().input(), step.get(), inner);
     }
 }

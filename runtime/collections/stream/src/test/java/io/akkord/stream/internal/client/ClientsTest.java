@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
-import io.akkord.storage.testkit.InScope;
+import io.akkord.storage.internal.testkit.InScope;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.akkord.stream.internal.points;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.internal.Surroundings;
-import io.akkord.storage.testkit.InScope;
+import io.akkord.storage.internal.testkit.InScope;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.file.Folder;

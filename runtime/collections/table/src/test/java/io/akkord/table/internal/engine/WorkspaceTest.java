@@ -8,7 +8,7 @@ import io.akkord.api.internal.memory.MemoryBudget;
 import io.akkord.api.internal.memory.OutOfMemory;
 import io.akkord.api.internal.memory.RunningTask;
 import io.akkord.api.internal.scratch.Provisions;
-import io.akkord.storage.testkit.InScope;
+import io.akkord.storage.internal.testkit.InScope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

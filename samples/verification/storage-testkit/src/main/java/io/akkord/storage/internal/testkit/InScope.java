@@ -1,4 +1,4 @@
-package io.akkord.storage.testkit;
+package io.akkord.storage.internal.testkit;
 
 import java.lang.reflect.Method;
 import java.util.function.Supplier;

@@ -5,7 +5,6 @@ import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
-import io.akkord.learn.data.internal.DatasetTraits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -64,8 +63,7 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
     /** Refuses features whose values were merged, warns of those whose values are too rare to learn from, and reports those with rounded values. */
     void check(Dataset data, Consumer<String> onRounded) {
         long rows = data.count();
-        List<String> merged =
-                data.traits().flatMap(DatasetTraits::mergedColumns).orElse(List.of());
+        List<String> merged = data.mergedColumns().orElse(List.of());
         for (int i = 0; i < features.size(); i++) {
             String name = "\"" + features.get(i).name() + "\"";
             if (merged.contains(features.get(i).name())) {

@@ -47,7 +47,7 @@ public record Feature(String name, boolean isText, int index) {
     }
 
     /** Its value as a text: empty if it is missing, and a whole number without a point. */
-    String in(Rows rows, int row) {
+    public String in(Rows rows, int row) {
         if (isText) {
             // An accent may be saved as part of its letter, or after it.
             return Normalizer.normalize(rows.texts().get(index).get(row), Normalizer.Form.NFC);

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /** Finds the words of a text in lower case. A word consists of two or more letters, marks, digits or underscores. */
-final class Tokenizer {
+public final class Tokenizer {
 
     private static final int WORD_TYPES = IntStream.of(
                     Character.UPPERCASE_LETTER,
@@ -25,7 +25,7 @@ final class Tokenizer {
 
     private Tokenizer() {}
 
-    static List<String> wordsOf(String text) {
+    public static List<String> wordsOf(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
         List<String> words = new ArrayList<>();
         for (int at = 0, start = 0, letters = 0; at <= lower.length(); ) {

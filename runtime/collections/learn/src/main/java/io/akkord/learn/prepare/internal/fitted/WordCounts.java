@@ -28,11 +28,6 @@ public record WordCounts(Layout input, Feature text, List<String> words, Optiona
         words = Replacement.requireSorted(words);
     }
 
-    /** For workers, in graphs of release 0.2. */
-    public static Transform of(Dataset data, Feature text, int vocabulary, Frequencies seen) {
-        return new WordCounts(data.layout(), text, requireAny(text, seen.mostFrequent(vocabulary)), Optional.empty());
-    }
-
     /** For workers. */
     public static Transform fit(Dataset data, Feature text, int vocabulary, WordStatistics seen) {
         return ofWords(data, text, seen.mostFrequent(vocabulary));
@@ -46,7 +41,7 @@ public record WordCounts(Layout input, Feature text, List<String> words, Optiona
                 Optional.of((double) LongStream.of(kept.texts()).sum() / data.count()));
     }
 
-    private static List<String> requireAny(Feature text, List<String> words) {
+    public static List<String> requireAny(Feature text, List<String> words) {
         if (words.isEmpty()) {
             throw new LearnException("\"" + text.name()
                     + "\" has no word of two or more letters in any row; leave it out, or take Prepare.oneHot");

@@ -1,6 +1,5 @@
 package io.akkord.learn.svm.internal.solve;
 
-import io.akkord.api.Operation2;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.internal.fitting.DatasetShards;
@@ -16,31 +15,21 @@ public final class Cascade {
     /** Most support vectors stay so, and each layer fits them again. */
     private static final int FAN_IN = 8;
 
-    public static final Cascade SMO = new Cascade(SmoTraining::support, SmoTraining::machine);
-    public static final Cascade LIBSVM = new Cascade(Solver::support, Solver::machine);
-
-    private final Operation2<Solver, List<Examples>, Examples> support;
-    private final Operation2<Solver, List<Examples>, String> machine;
-
-    private Cascade(
-            Operation2<Solver, List<Examples>, Examples> support, Operation2<Solver, List<Examples>, String> machine) {
-        this.support = support;
-        this.machine = machine;
-    }
+    private Cascade() {}
 
     /** Gives the text of the machine. */
-    public Task<String> of(Task<Solver> solver, List<Task<Examples>> piles) {
+    public static Task<String> of(Task<Solver> solver, List<Task<Examples>> piles) {
         List<Task<Examples>> layer = piles.size() == 1 ? piles : thinned(solver, piles, piles.size());
         while (layer.size() > FAN_IN) {
             layer = thinned(solver, layer, (int) DatasetShards.needed(layer.size(), FAN_IN));
         }
-        return Task.combine(machine, solver, Task.gather(layer)).checkpointed();
+        return Task.combine(SmoTraining::machine, solver, Task.gather(layer)).checkpointed();
     }
 
-    private List<Task<Examples>> thinned(Task<Solver> solver, List<Task<Examples>> layer, int groups) {
+    private static List<Task<Examples>> thinned(Task<Solver> solver, List<Task<Examples>> layer, int groups) {
         return IntStream.range(0, groups)
                 .mapToObj(i -> Task.gather(layer.subList(i * layer.size() / groups, (i + 1) * layer.size() / groups)))
-                .map(group -> Task.combine(support, solver, group).checkpointed())
+                .map(group -> Task.combine(SmoTraining::support, solver, group).checkpointed())
                 .toList();
     }
 }

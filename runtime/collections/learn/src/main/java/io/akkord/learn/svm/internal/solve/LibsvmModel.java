@@ -52,7 +52,7 @@ public final class LibsvmModel {
         return zeros > Math.max(MOST_ZEROS * vectors.length, 2 * stored) ? rows : rows.dense();
     }
 
-    static svm_node[] nodes(Rows rows, int row) {
+    public static svm_node[] nodes(Rows rows, int row) {
         return IntStream.range(rows.start(row), rows.start(row + 1))
                 .filter(at -> rows.values()[at] != 0)
                 .mapToObj(at -> node(rows.column(at) + 1, rows.values()[at]))

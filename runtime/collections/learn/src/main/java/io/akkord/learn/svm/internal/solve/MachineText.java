@@ -35,7 +35,7 @@ public final class MachineText {
 
     private MachineText() {}
 
-    static String write(svm_model model) {
+    public static String write(svm_model model) {
         svm_parameter given = model.param;
         StringBuilder text = new StringBuilder("svm_type " + (model.label == null ? "epsilon_svr" : "c_svc")
                 + "\nkernel_type " + (given.kernel_type == svm_parameter.RBF ? "rbf" : "polynomial")

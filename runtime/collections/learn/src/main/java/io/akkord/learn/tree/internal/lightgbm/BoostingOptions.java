@@ -19,9 +19,10 @@ public record BoostingOptions(
         int patience,
         double validationShare,
         Optional<Dataset> validation,
-        List<String> categories) {
+        Optional<List<String>> categories) {
 
-    public static final BoostingOptions NONE = new BoostingOptions(Optional.empty(), 0, 0, Optional.empty(), List.of());
+    public static final BoostingOptions NONE =
+            new BoostingOptions(Optional.empty(), 0, 0, Optional.empty(), Optional.empty());
 
     private static final double USUAL_SHARE = 0.1;
 
@@ -38,7 +39,7 @@ public record BoostingOptions(
     }
 
     public BoostingOptions withCategories(List<String> value) {
-        return new BoostingOptions(loss, patience, validationShare, validation, value);
+        return new BoostingOptions(loss, patience, validationShare, validation, Optional.of(value));
     }
 
     /** Returns the training and the validation rows, if there are to be any of the latter. */

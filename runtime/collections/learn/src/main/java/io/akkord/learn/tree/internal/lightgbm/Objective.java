@@ -51,7 +51,7 @@ public record Objective(String text) {
     }
 
     /** It is 0 for a number. */
-    int classes() {
+    public int classes() {
         return (int) parameter("num_class", name().equals("binary") ? 2 : 0);
     }
 

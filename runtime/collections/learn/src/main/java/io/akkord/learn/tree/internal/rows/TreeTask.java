@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs a job that reads all partitions. It is a fold, because a gathered list would be one result, which may have only 2 GiB in a graph of release 0.2. */
+/** Runs a job that reads all partitions. It is a fold, because a gathered list would be one result. */
 public final class TreeTask {
 
     /** Implementations are records, because they travel. */

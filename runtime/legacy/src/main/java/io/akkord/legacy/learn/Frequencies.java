@@ -1,6 +1,8 @@
-package io.akkord.learn.prepare.internal.fitted;
+package io.akkord.legacy.learn;
 
 import io.akkord.learn.data.Examples;
+import io.akkord.learn.prepare.internal.fitted.Feature;
+import io.akkord.learn.prepare.internal.fitted.Tokenizer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -13,7 +13,7 @@ import java.util.Optional;
  * The settings in {@code model.json} that any kind of model may have: which features are dates or times, how
  * images are decoded, and a decision threshold.
  */
-final class Extras {
+final class CommonSettings {
 
     static final String THRESHOLD = "decision-threshold";
 
@@ -25,17 +25,16 @@ final class Extras {
 
     record Times(Map<String, String> types) {}
 
-    private Extras() {}
+    private CommonSettings() {}
 
-    /** Adds them to the model's own settings, and returns the version of the format that a reader needs. */
-    static int write(Layout layout, Optional<ThresholdModel> threshold, ObjectNode settings) {
+    /** Adds them to the model's own settings. */
+    static void write(Layout layout, Optional<ThresholdModel> threshold, ObjectNode settings) {
         layout.times().ifPresent(types -> settings.set(TIMES, Description.JSON.valueToTree(new Times(types))));
         if (isOfImages(layout.shape(), layout.names())) {
             settings.put(IMAGE_BITS, layout.imageBits().orElse(Short.SIZE));
         }
         threshold.ifPresent(
                 it -> settings.set(THRESHOLD, Description.JSON.valueToTree(new Threshold(it.label(), it.threshold()))));
-        return layout.times().isPresent() || threshold.isPresent() ? Description.VERSION : Description.FIRST_VERSION;
     }
 
     static Layout layout(Description description) throws IOException {
