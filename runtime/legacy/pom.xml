@@ -43,6 +43,11 @@
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
+      <artifactId>akkord-journal-leveldb</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
       <artifactId>akkord-journal-postgres</artifactId>
       <optional>true</optional>
     </dependency>

@@ -59,7 +59,7 @@ public record GraphStatus(
     /** Tells the graph's weight. It is not set for the default of 1. */
     public static final Attributes.Key<Integer> WEIGHT = new Attributes.Key<>("weight", Integer::valueOf);
 
-    /** Treats missing attributes, as in JSON that was written for an older release, as none. */
+    /** Treats missing attributes, as in JSON without that member, as none. */
     public GraphStatus {
         attributes = Objects.requireNonNullElse(attributes, Attributes.NONE);
     }

@@ -45,7 +45,7 @@ class InternalsTest {
                         "Boosting.options",
                         "Dataset.new",
                         "Dataset.partitions",
-                        "Dataset.traits",
+                        "Dataset.splitKey",
                         "Forest.new",
                         "Forest.growth",
                         "Jdbc.new",
@@ -56,7 +56,7 @@ class InternalsTest {
                         "Svm.new",
                         "Svm.solver",
                         "TreeModel.new",
-                        "TreeModel.details",
+                        "TreeModel.objective",
                         "TreeModel.trees",
                         // The builders of old graphs use these.
                         "LogisticRegression.model",

@@ -24,7 +24,7 @@ import java.util.UUID;
  * @param cluster its {@code akkord.name}
  * @param address the only one under which it takes messages
  * @param millis its clock
- * @param servesRows whether its database holds results, or will after an upgrade; empty for earlier releases
+ * @param servesRows whether its database holds results
  */
 record Greeting(
         String cluster,

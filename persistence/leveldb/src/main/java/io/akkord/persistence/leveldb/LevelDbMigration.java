@@ -1,8 +1,10 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.api.internal.OldData;
 import io.akkord.core.graph.FormatVersion;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.persistence.store.JournalVersionException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,9 +30,6 @@ final class LevelDbMigration {
 
     private static final int GRAPHS_PER_WRITE = 1024;
 
-    /** Follows the keys of the persistence ids, and is too short to be one of them. */
-    private static final byte[] FENCE = {0, 0, 0, 1, -1};
-
     private LevelDbMigration() {}
 
     /**
@@ -41,6 +40,8 @@ final class LevelDbMigration {
         LOG.info("migrating the journal {} to version {}", journal, FormatVersion.CURRENT);
         try (DB db = LevelDbEngine.JAVA.open(journal, new Options().createIfMissing(false))) {
             run(db, new LevelDbVersion(journal));
+        } catch (OldData.MissingException e) {
+            throw new JournalVersionException(String.valueOf(e.getMessage()));
         } catch (JournalUnavailableException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
@@ -50,6 +51,9 @@ final class LevelDbMigration {
 
     static void run(DB db, LevelDbVersion version) throws IOException {
         Map<String, Integer> ids = LevelDbScan.ids(db);
+        if (!ids.isEmpty()) {
+            OldData.require(OldJournals.class, "the journal " + version.journal());
+        }
         fence(db, version, (key, value) -> db.put(key, value, new WriteOptions().sync(true)));
         StoredHistories histories = new StoredHistories(db, new HistoryNumbers(db, ids));
         Set<String> graphs = new TreeSet<>();
@@ -57,7 +61,7 @@ final class LevelDbMigration {
                 .filter(GraphHistories::isGraph)
                 .map(GraphHistories::keyOf)
                 .forEach(graphs::add);
-        // A release without the index may have deleted graphs that still have a state.
+        // An incomplete index may still have the states of deleted graphs.
         new IndexKeys(db).states("", (key, _) -> {
             graphs.add(key);
             return true;
@@ -79,15 +83,15 @@ final class LevelDbMigration {
     }
 
     /**
-     * Releases 0.1 and 0.2 read no version, so their journals get a key on which their scan of the ids fails at the start. Other
-     * journals do not, because the releases that read the version would fail on it too, before they can explain why.
+     * Shuts the releases out that would open the journal although it has a later version.
      *
      * @param target the database itself, or the one that replaces it
      */
     static void fence(DB db, LevelDbVersion version, BiConsumer<byte[], byte[]> target) {
-        if (LevelDbScan.get(db, FENCE).isPresent()
-                || (version.isMissing() && !LevelDbScan.ids(db).isEmpty())) {
-            target.accept(FENCE.clone(), new byte[0]);
-        }
+        OldData.find(OldJournals.class)
+                .ifPresent(old -> old.fence(
+                        key -> LevelDbScan.get(db, key).isPresent(),
+                        version.isMissing() && !LevelDbScan.ids(db).isEmpty(),
+                        target));
     }
 }

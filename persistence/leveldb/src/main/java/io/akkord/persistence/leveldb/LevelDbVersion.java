@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The version of a LevelDB journal, as a file among its marks. Releases 0.1 and 0.2 wrote no such file. */
+/** The version of a LevelDB journal, as a file among its marks.  */
 public record LevelDbVersion(Path journal) {
 
     private Path file() {

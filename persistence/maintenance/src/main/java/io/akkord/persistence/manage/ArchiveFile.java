@@ -43,12 +43,8 @@ record ArchiveFile(Path path) {
         DataOutputStream out = new DataOutputStream(
                 new CheckedOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)), crc));
         out.writeInt(MAGIC);
-        if (archive.files().size() == 0) {
-            out.writeInt(WITHOUT_FILES);
-        } else {
-            out.writeInt(FORMAT);
-            out.writeInt(archive.files().size());
-        }
+        out.writeInt(FORMAT);
+        out.writeInt(archive.files().size());
         out.writeUTF(archive.persistenceId());
         out.writeLong(archive.end().number());
         out.writeLong(archive.end().hash());

@@ -7,6 +7,7 @@ import akka.actor.Extension;
 import akka.actor.typed.ActorSystem;
 import akka.serialization.SerializationExtension;
 import com.typesafe.config.Config;
+import io.akkord.api.SettingsException;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.LeaseFence;
 import io.akkord.persistence.timeline.TimelineWatch;
@@ -26,8 +27,8 @@ public final class PostgresDatabase implements Extension {
 
     private static final String SCHEMA = PLUGIN + ".schema";
 
-    /** Earlier releases wrote their events to this schema, if a user had set it. */
-    private static final String LEGACY_SCHEMA = PLUGIN + ".tables.event_journal.schemaName";
+    /** Akka Persistence JDBC has this setting. Ignoring it would open another schema than the one with the events. */
+    private static final String JDBC_SCHEMA = PLUGIN + ".tables.event_journal.schemaName";
 
     private static final Duration BETWEEN_POLLS = Duration.ofSeconds(1);
     private static final int POLLS_BETWEEN_WARNINGS = 60;
@@ -48,9 +49,13 @@ public final class PostgresDatabase implements Extension {
 
     private PostgresDatabase(ExtendedActorSystem system) {
         Config config = system.settings().config();
+        if (config.hasPath(JDBC_SCHEMA)) {
+            throw new SettingsException(
+                    JDBC_SCHEMA + " has no effect; remove it, and name the schema in akkord.journal.postgresql.schema");
+        }
         this.pool = new JournalPool(config);
         pool.fenceBy(LeaseFence.of(system));
-        this.tables = new IndexTables(config.getString(config.hasPath(LEGACY_SCHEMA) ? LEGACY_SCHEMA : SCHEMA));
+        this.tables = new IndexTables(config.getString(SCHEMA));
         this.events = new EventTable(pool, tables, SerializationExtension.get(system));
         this.timeline = new TimelineWatch(tables.schema());
         this.commits = new GroupCommit(pool, new ChainedInsert(tables), timeline);

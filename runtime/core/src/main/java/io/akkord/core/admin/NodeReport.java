@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param roles with the labels of its worker, in ascending order
  * @param version its release; empty if it does not answer, or does not say
  * @param lease empty unless it is a registered worker
- * @param load empty if it does not answer, or is of a release that does not tell
+ * @param load empty if it does not answer
  */
 public record NodeReport(
         String address, List<String> roles, State state, String version, Optional<Lease> lease, Optional<Load> load) {

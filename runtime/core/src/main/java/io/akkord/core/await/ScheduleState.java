@@ -62,7 +62,7 @@ public final class ScheduleState {
         catchUpMillis = windowMillis;
     }
 
-    /** A run becomes due and starts in one step, as it did before release 0.4. */
+    /** A run becomes due and starts in one step. */
     public void due(long dueMillis) {
         lastMillis = dueMillis;
         nextMillis = times().after(dueMillis);
@@ -111,7 +111,7 @@ public final class ScheduleState {
         nextMillis = firstOpenAfter(wallMillis);
     }
 
-    /** Of the runs before release 0.4 only the last one is known. The names of the others keep them from running again. */
+    /** Of the runs that started by {@link #due}, only the last one is known. The names of the others keep them from running again. */
     private void notePassedBeforeUpgrade() {
         if (passed.isEmpty() && lastMillis > 0) {
             passed.add(lastMillis, lastMillis, times());
@@ -226,7 +226,7 @@ public final class ScheduleState {
         }
     }
 
-    /** Writes what a schedule has gained with release 0.4. */
+    /** Writes the policies, and the runs that wait, have passed or were dropped. */
     public void writeRestTo(PackedWriter out) {
         if (isSet()) {
             waiting.writeTo(out.text(overlap.name()).unsigned(catchUpMillis));

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Gives the types that each try to send one signal carries. A signal without a key adds marks, which say that its graph may forget its id,
- * and how long ago its first try was. No wait asks for such a type, so earlier releases ignore them. Safe for use by several threads.
+ * and how long ago its first try was. No wait asks for such a type. Safe for use by several threads.
  */
 public final class SignalTries {
     private static final String FORGETTABLE = "~no key";

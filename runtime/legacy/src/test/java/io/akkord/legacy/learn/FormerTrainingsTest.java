@@ -1,7 +1,4 @@
 package io.akkord.legacy.learn;
-import io.akkord.learn.svm.Svm;
-import io.akkord.learn.model.Model;
-import io.akkord.learn.svm.SvmModel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,8 +13,11 @@ import io.akkord.learn.data.Rows;
 import io.akkord.learn.linear.LinearModel;
 import io.akkord.learn.linear.LogisticRegression;
 import io.akkord.learn.model.Learner;
+import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;
 import io.akkord.learn.svm.LinearSvm;
+import io.akkord.learn.svm.Svm;
+import io.akkord.learn.svm.SvmModel;
 import io.akkord.learn.tree.Boosting;
 import io.akkord.learn.tree.Forest;
 import java.util.List;

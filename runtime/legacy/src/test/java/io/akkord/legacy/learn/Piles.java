@@ -1,6 +1,7 @@
 package io.akkord.legacy.learn;
-import io.akkord.learn.internal.fitting.DatasetShards;
+
 import io.akkord.learn.data.Dataset;
+import io.akkord.learn.internal.fitting.DatasetShards;
 
 /** How release 0.2 divided a dataset. */
 final class Piles {

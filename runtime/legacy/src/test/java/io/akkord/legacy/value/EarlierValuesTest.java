@@ -1,16 +1,4 @@
 package io.akkord.legacy.value;
-import io.akkord.learn.data.Dataset;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import io.akkord.learn.svm.LinearSvm;
-import io.akkord.learn.tree.Boosting;
-import io.akkord.learn.linear.LogisticRegression;
-import io.akkord.learn.data.Target;
-import io.akkord.learn.svm.Svm;
-import io.akkord.learn.tree.Forest;
-import io.akkord.learn.tree.TreeModel;
-import java.util.stream.Stream;
-import io.akkord.learn.tree.internal.lightgbm.Objective;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,15 +8,27 @@ import io.akkord.api.GraphStatus;
 import io.akkord.bag.internal.file.TextLines;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.Target;
+import io.akkord.learn.linear.LogisticRegression;
+import io.akkord.learn.svm.LinearSvm;
+import io.akkord.learn.svm.Svm;
+import io.akkord.learn.tree.Boosting;
+import io.akkord.learn.tree.Forest;
+import io.akkord.learn.tree.TreeModel;
+import io.akkord.learn.tree.internal.lightgbm.Objective;
 import io.akkord.legacy.Release;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class EarlierValuesTest {
 

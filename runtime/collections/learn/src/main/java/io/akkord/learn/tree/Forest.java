@@ -144,8 +144,7 @@ public record Forest(int trees, Growth growth, Optional<Long> shardBytes, long s
         Growth chosen = growth.unlessGiven(
                 data.target().hasClasses() ? 1 / Math.sqrt(data.layout().width()) : 1);
         if (leaves.isEmpty()) {
-            chosen = chosen.withLeaves(
-                    Math.clamp(LEAVES_OF_ALL_TREES / trees, USUAL_LEAVES, Growth.MOST_LEAVES));
+            chosen = chosen.withLeaves(Math.clamp(LEAVES_OF_ALL_TREES / trees, USUAL_LEAVES, Growth.MOST_LEAVES));
         }
         ForestPlan plan = ForestPlan.of(data, trees, chosen, seed);
         Task<Integer> shards = plan.footprint().shards(data, shardBytes, trees, "trees");

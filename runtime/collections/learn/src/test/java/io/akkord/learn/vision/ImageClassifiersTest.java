@@ -1,5 +1,4 @@
 package io.akkord.learn.vision;
-import java.util.Optional;
 
 import static io.akkord.learn.data.ImagePreprocessing.stretched;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

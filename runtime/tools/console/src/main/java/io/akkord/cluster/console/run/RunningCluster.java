@@ -18,7 +18,6 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.replay.HistoryVerifier;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.HistoryChangedException;
-import io.akkord.persistence.store.IndexUnusableException;
 import io.akkord.persistence.store.JournalStore;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,7 @@ import java.util.function.Supplier;
 public final class RunningCluster implements GraphSource {
 
     private final Supplier<ClusterSession> session;
-    private final UnindexedGraphs unindexed = new UnindexedGraphs();
+
     private final MeasurementCache measured =
             new MeasurementCache((file, offset) -> admin().measurements(file, offset));
 
@@ -61,11 +60,7 @@ public final class RunningCluster implements GraphSource {
 
     @Override
     public GraphPage search(GraphQuery query, String cursor, int limit) {
-        try {
-            return admin().search(query, cursor, limit);
-        } catch (IndexUnusableException _) {
-            return unindexed.search(admin(), query, cursor, limit);
-        }
+        return admin().search(query, cursor, limit);
     }
 
     @Override

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class CountingDriver extends org.postgresql.Driver {
 
     static final String SETTING =
-            "akka-persistence-jdbc.shared-databases.akkord.db.driver = " + CountingDriver.class.getName() + "\n";
+            "akka.persistence.journal.postgresql.pool.driver = " + CountingDriver.class.getName() + "\n";
 
     private static final Queue<String> EXECUTED = new ConcurrentLinkedQueue<>();
 

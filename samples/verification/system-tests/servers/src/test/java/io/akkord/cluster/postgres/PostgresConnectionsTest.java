@@ -70,14 +70,14 @@ class PostgresConnectionsTest {
     }
 
     @Test
-    void poolSettingsOfEarlierReleasesStillApply() throws Exception {
-        String legacy = """
-                akka-persistence-jdbc.shared-databases.akkord.db {
+    void theSettingsOfThePoolApply() throws Exception {
+        String ofPool = """
+                akka.persistence.journal.postgresql.pool {
                   properties { ApplicationName = orders, socketTimeout = 45 }
                   connectionInitSql = "SET lock_timeout = '7s'"
                 }
                 """;
-        Config given = ConfigFactory.parseString(SharedServer.settings(journal) + legacy);
+        Config given = ConfigFactory.parseString(SharedServer.settings(journal) + ofPool);
         try (JournalPool pool = new JournalPool(ConfigLayers.forProfile(given, "coordinator"));
                 Connection connection = pool.connection()) {
             assertThat(ask(connection, "SHOW application_name")).isEqualTo("orders");

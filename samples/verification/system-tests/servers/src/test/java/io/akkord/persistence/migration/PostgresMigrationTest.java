@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphId;
 import io.akkord.api.Task;
+import io.akkord.api.internal.OldData;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.postgres.SharedServer;
 import io.akkord.persistence.postgres.IndexTables;
@@ -180,7 +181,7 @@ class PostgresMigrationTest {
                         }
                         return method.invoke(connection, arguments);
                     });
-            new PostgresMigration(journal, mortal).migrate();
+            OldData.require(OldSchemas.class, "the journal").migrate(journal, mortal);
         }
         return calls.get();
     }

@@ -1,4 +1,4 @@
-package io.akkord.persistence.migration;
+package io.akkord.legacy.journal;
 
 import io.akkord.persistence.lease.ProcessIdentity;
 import io.akkord.persistence.postgres.IndexTables;
