@@ -127,6 +127,9 @@ public final class Entity<S> {
             throw new IllegalArgumentException("the idempotency key has " + key.length()
                     + " characters; it must have at most 200, and no NUL character");
         }
+        if (!Recorded.mayAdd("the digest of the call " + key + " of " + id)) {
+            return answerIn(send(key, method, arguments));
+        }
         // The digest is recorded, because a deploy may change the method or the argument's class before a replay.
         CallDigest digest = new CallDigest(Recorded.value(
                 "a call of " + id, () -> RuntimeSession.of(session).digest(method, arguments)));

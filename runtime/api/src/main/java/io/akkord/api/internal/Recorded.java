@@ -35,4 +35,9 @@ public final class Recorded {
     public static boolean mayChangeCalls() {
         return CurrentSession.isBound() && RuntimeSession.of(Session.current()).hasReplayableCollections();
     }
+
+    /** See {@link RuntimeSession#mayAdd}. */
+    public static boolean mayAdd(String change) {
+        return !CurrentSession.isBound() || RuntimeSession.of(Session.current()).mayAdd(change);
+    }
 }

@@ -39,6 +39,14 @@ public interface RuntimeSession {
         return false;
     }
 
+    /**
+     * Returns whether a library may do something that would change the recorded calls of a workflow. That is false only where the history
+     * of an earlier release has gone on without it, and the answer for one name is the same in every replay.
+     */
+    default boolean mayAdd(String change) {
+        return true;
+    }
+
     /** Returns the pool, the priority and the weight that were chosen for the session. */
     default Sharing sharing() {
         return Sharing.NONE;

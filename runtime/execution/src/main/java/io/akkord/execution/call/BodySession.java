@@ -57,6 +57,7 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     private final SagaCalls sagas;
     private final ProgramCalls programCalls;
     private final Observations observations;
+    private final boolean isOfEarlierRelease;
     private final Supplier<Session> outerSessions;
 
     private @Nullable Session outer;
@@ -71,6 +72,7 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
         this.caller = new Caller(task, code, graph);
         this.actions = new Actions(caller, graph);
         this.observations = new Observations(caller, code.codec());
+        this.isOfEarlierRelease = code.codec().conventions().storedBy().isPresent();
         this.outerSessions = outer;
         this.programCalls = new ProgramCalls(this, actions);
         this.sagas = new SagaCalls(caller, graph, this::outer);
@@ -391,6 +393,12 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     @Override
     public boolean hasReplayableCollections() {
         return observations.areOfWholeHistory();
+    }
+
+    @Override
+    public boolean mayAdd(String change) {
+        return !isOfEarlierRelease
+                || caller.replay().map(replay -> replay.isPatched(change)).orElse(true);
     }
 
     /** Does nothing: the session ends with its task. */
