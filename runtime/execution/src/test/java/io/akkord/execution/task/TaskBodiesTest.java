@@ -8,6 +8,7 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation4;
 import io.akkord.api.Task;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
@@ -17,6 +18,7 @@ import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.value.ValueCodec;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -167,5 +169,17 @@ class TaskBodiesTest {
         int first = call(interrupting);
         int fused = define(OperationSpec.fused(new int[] {first, first}));
         assertThatThrownBy(() -> run(fused, NONE, "a")).isInstanceOf(InterruptedException.class);
+    }
+
+    @Test
+    void aGraphOfAnEarlierReleaseWaitsForTheArtifactThatKnowsItsMeaning() {
+        ValueCodec stored = codec.forGraph(new Conventions(Optional.of("0.4"), false, true, true));
+        TaskBodies old = new TaskBodies(new OperationResolver(AllowList.everything(), LOADER, codec), stored);
+        Operation2<String, String, String> operation = TaskBodiesTest::pair;
+        old.define(0, List.of(encoder.operation(operation, Task.Kind.CALL)));
+
+        assertThatThrownBy(() -> old.body(0).run(NONE, new Object[] {"a", "b"}))
+                .isInstanceOf(OperationMissingException.class)
+                .hasMessageContaining("io.akkord:akkord-legacy");
     }
 }
