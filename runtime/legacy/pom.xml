@@ -90,6 +90,7 @@
           <testIncludes>
             <testInclude>io/akkord/legacy/**/*.java</testInclude>
             <testInclude>io/akkord/stream/ConversionTest.java</testInclude>
+            <testInclude>io/akkord/stream/DirectRoundsTest.java</testInclude>
           </testIncludes>
         </configuration>
       </plugin>
@@ -100,6 +101,7 @@
           <includes>
             <include>io/akkord/legacy/**/*Test.*</include>
             <include>io/akkord/stream/ConversionTest.*</include>
+            <include>io/akkord/stream/DirectRoundsTest.*</include>
           </includes>
         </configuration>
       </plugin>

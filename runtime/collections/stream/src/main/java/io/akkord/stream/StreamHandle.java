@@ -11,7 +11,6 @@ import io.akkord.api.internal.StandingGraphs;
 import io.akkord.api.internal.StreamFigures;
 import io.akkord.api.internal.stream.PauseFence;
 import io.akkord.api.internal.stream.StreamDetails;
-import io.akkord.stream.internal.AddedValues;
 import io.akkord.stream.internal.SkipIds;
 import io.akkord.stream.internal.round.Deletion;
 import io.akkord.stream.internal.round.OpenRound;
@@ -86,7 +85,7 @@ public final class StreamHandle {
                 message,
                 details.stateBytes(),
                 details.losses(),
-                AddedValues.unlessZero(details.held()),
+                Optional.of(details.held()).filter(held -> held != 0),
                 details.heldBy());
     }
 

@@ -43,7 +43,7 @@ public sealed class Windows {
         static final Options NONE = new Options(Optional.empty(), 0, 0);
     }
 
-    /** The options are in a subclass, so that a value without them keeps the stored form of release 0.3. */
+    /** Programs store and hash windows as values, so the fields of both classes must not change. */
     private static final class WithOptions extends Windows {
         private final Options options;
 
@@ -185,7 +185,6 @@ public sealed class Windows {
         }
     }
 
-    /** Windows without options get an operator that release 0.3 can run. */
     KeyedOperator operator(Portable<Operation2<Object, Object, Object>> reduce, boolean hasTiming) {
         if (hasTiming) {
             requireFixed("results with a timing");

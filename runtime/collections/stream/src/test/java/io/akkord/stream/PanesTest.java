@@ -2,7 +2,6 @@ package io.akkord.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.stream.internal.round.Release03;
 import io.akkord.stream.internal.round.StoredEntries;
 import io.akkord.stream.value.Window;
 import java.io.IOException;
@@ -14,10 +13,10 @@ import org.junit.jupiter.api.Test;
 /** What a day that slides by five minutes costs, in bytes of state and in calls of the function. */
 public class PanesTest extends StreamFixture {
     private static final Duration SLIDE = Duration.ofMinutes(5);
-    private static final Windows DAYS = Windows.sliding(Duration.ofDays(1), SLIDE);
+    static final Windows DAYS = Windows.sliding(Duration.ofDays(1), SLIDE);
     private static final StreamOptions NIGHTLY =
             StreamOptions.DEFAULT.availableNow().withParallelism(1);
-    private static final AtomicLong CALLS = new AtomicLong();
+    static final AtomicLong CALLS = new AtomicLong();
 
     private final Feed feed = Feed.fresh();
     private final Kept sink = Kept.fresh();
@@ -78,23 +77,5 @@ public class PanesTest extends StreamFixture {
         start("counted", kept, NIGHTLY).await();
 
         assertThat(StoredEntries.count(session, "counted")).isEqualTo(1);
-    }
-
-    @Test
-    void aRunningStreamOfRelease03UsesPanesFromItsNextRound() {
-        fillPanes(1, 1);
-        fillPanes(1, 1);
-        CALLS.set(0);
-        Release03.start(
-                session, "old", StreamOptions.DEFAULT.pipeline(sums(DAYS).target("", sink)));
-        pass(1);
-        assertThat(CALLS.getAndSet(0)).isEqualTo(288);
-
-        pass(20);
-        fillPanes(1, 1);
-        fillPanes(1, 1);
-        pass(5);
-
-        assertThat(CALLS).hasValue(1);
     }
 }

@@ -2,7 +2,6 @@ package io.akkord.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.stream.internal.round.Release03;
 import io.akkord.stream.value.WindowResult;
 import io.akkord.stream.value.WindowResult.Timing;
 import java.time.Duration;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,14 +21,6 @@ public class RandomWindowsTest extends StreamFixture {
 
     private RecordStream<WindowResult<String, List<Long>>> timed(Feed feed, Windows windows) {
         return clicks(feed).keyBy(Click::user).reduceWithTiming(windows, WindowModel::listOf, WindowModel::merge);
-    }
-
-    private RecordStream<WindowResult<String, List<Long>>> plain(Feed feed, Windows windows) {
-        return clicks(feed)
-                .keyBy(Click::user)
-                .reduce(windows, WindowModel::listOf, WindowModel::merge)
-                .map(each -> new WindowResult<>(
-                        each.key(), each.start(), each.end(), each.count(), each.value(), Timing.ON_TIME));
     }
 
     /** Each early result must have a part of the records of the next result. */
@@ -69,61 +59,5 @@ public class RandomWindowsTest extends StreamFixture {
         windows.values().forEach(RandomWindowsTest::removeEarlyResults);
         assertThat(windows).isEqualTo(WindowModel.byWindow(model.results()));
         assertThat(end.late()).isEqualTo(model.late());
-    }
-
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void wholeWindowsOfRelease03AndLaterPanesAddUp(int seed) {
-        SplittableRandom random = new SplittableRandom(~seed);
-        WindowModel model = WindowModel.random(random, seed % 3 > 0, false);
-        Feed feed = Feed.fresh().inBatchesOf(random.nextInt(10, 30));
-        Kept sink = Kept.fresh();
-
-        int former = 15 * (1 + seed % 3);
-        RecordStream<?> whole = plain(model.fill(feed, 0, former), model.windows());
-        StreamOptions options = model.options().withParallelism(random.nextInt(1, 4));
-        Release03.start(session, "mixed", options.availableNow().pipeline(whole.target("", sink)));
-        streams.attach("mixed").await();
-
-        timed(model.fill(feed, former, 60), model.windows())
-                .start(
-                        "mixed",
-                        sink,
-                        options.withParallelism(random.nextInt(1, 4)).untilEnd())
-                .await();
-
-        assertThat(WindowModel.byWindow(sink.records())).isEqualTo(WindowModel.byWindow(model.results()));
-    }
-
-    @Test
-    void aRunningStreamOfRelease03SwitchesToPanesAndGivesTheSameResultsInTheSameOrder() {
-        WindowModel model = WindowModel.random(new SplittableRandom(3), true, false);
-        Kept whole = Kept.fresh();
-        Release03.start(
-                session,
-                "whole",
-                model.options()
-                        .untilEnd()
-                        .pipeline(plain(model.fill(Feed.fresh(), 0, 60), model.windows())
-                                .target("", whole)));
-        streams.attach("whole").await();
-        Feed feed = model.fill(Feed.fresh(), 0, 30);
-        Kept sink = Kept.fresh();
-        Release03.start(
-                session,
-                "raised",
-                model.options()
-                        .withIdleness(Duration.ofHours(1))
-                        .pipeline(plain(feed, model.windows()).target("", sink)));
-        StreamHandle stream = streams.attach("raised");
-        pass(21);
-        model.fill(feed, 30, 60);
-        pass(5);
-        assertThat(stream.status().state()).isEqualTo(StreamStatus.State.RUNNING);
-        plain(feed, model.windows())
-                .start("raised", sink, model.options().untilEnd())
-                .await();
-
-        assertThat(sink.records()).hasSameSizeAs(model.results()).isEqualTo(whole.records());
     }
 }

@@ -7,7 +7,6 @@ import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.BatchingSink;
 import io.akkord.stream.connect.Sink;
-import io.akkord.stream.internal.round.Release03;
 import io.akkord.stream.value.SetAside;
 import java.io.IOException;
 import java.time.Duration;
@@ -231,18 +230,6 @@ public class SinkOutagesTest extends StreamFixture {
     }
 
     @Test
-    void aRecordThatHasFailedItsSinkInRelease03CanBeSkipped() {
-        StreamOptions options = StreamOptions.DEFAULT.availableNow().skippingPoison();
-        send(3);
-        approved.content().rejects = cents -> cents.equals(1L);
-        Release03.start(session, "s", options.pipeline(cents().target("", approved)));
-        assertThatThrownBy(streams.attach("s")::await).hasMessageContaining("unlucky");
-
-        assertThat(cents().start("s", approved, options).await().poison()).isEqualTo(1);
-        assertThat(approved.records()).containsExactly(0L, 2L);
-    }
-
-    @Test
     void aProgramWithoutTheSinkForWhichRecordsWaitIsRefusedUnlessItDropsThem() {
         send(3);
         review.content().isAway = true;
@@ -326,25 +313,6 @@ public class SinkOutagesTest extends StreamFixture {
 
         assertThat(approved.records()).isEqualTo(allSent());
         assertThat(approved.content().batches).hasSizeBetween(2, 3);
-    }
-
-    @Test
-    void aBatchInDoubtOfRelease03IsDeliveredOnce() {
-        Kept sink = Kept.fresh();
-        Release03.start(
-                session,
-                "s",
-                StreamOptions.DEFAULT.pipeline(runningSums(clicks(feed)).target("", sink)));
-        StreamHandle stream = streams.attach("s");
-        sendEachSecond(2);
-        sink.failAfterNewBatch(true);
-        sendEachSecond(1);
-        assertThatThrownBy(stream::await).hasMessageContaining("after its commit");
-
-        stream.resume();
-        sendEachSecond(2);
-
-        assertThat(sink.records()).containsExactly(0L, 1L, 3L, 6L, 10L);
     }
 
     @ParameterizedTest

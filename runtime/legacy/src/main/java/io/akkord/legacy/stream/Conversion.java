@@ -87,7 +87,7 @@ public record Conversion(StateFolder folder, Layout layout, List<Integer> source
                                 former.tally(),
                                 Task.gather(partitions)),
                         Task.combine(Conversion::offsets, Task.literal(conversion), former.progress()),
-                        new RoundStart(0, 0, 0, 0, 0, List.of(), Optional.empty()));
+                        new RoundStart(0, 0, 0, 0, 0, List.of(), 0));
     }
 
     public Checkpoint checkpoint(Progress progress, Tally tally, List<OperatorTask.Outcome> partitions) {
@@ -100,10 +100,8 @@ public record Conversion(StateFolder folder, Layout layout, List<Integer> source
                 progress.hasEnded() ? Receipt.Phase.ENDED : Receipt.Phase.RUNNING);
         Checkpoint.Life life =
                 new Checkpoint.Life(progress.life().mark(), progress.life().since(), folder, List.of());
-        return Checkpoint.after(
-                Checkpoint.empty(life, layout, receipt),
-                Commit.next(Commit.of(Map.of()), Intake.NOTHING, partitions),
-                receipt);
+        return Checkpoint.empty(life, layout, receipt)
+                .after(Commit.next(Commit.of(Map.of()), Intake.NOTHING, partitions), receipt);
     }
 
     public Offsets offsets(Progress progress) {

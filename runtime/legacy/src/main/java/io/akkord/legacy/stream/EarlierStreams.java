@@ -3,13 +3,14 @@ package io.akkord.legacy.stream;
 import io.akkord.api.GraphStatus;
 import io.akkord.stream.internal.job.Pipeline;
 import io.akkord.stream.internal.round.OldStreams;
+import io.akkord.stream.internal.round.RecordedRound;
 import io.akkord.stream.internal.round.Recovery;
 import io.akkord.stream.internal.round.Series;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The service through which a program takes over a stream of release 0.2. */
+/** The service through which a program takes over a stream of release 0.2 or 0.3. */
 public final class EarlierStreams implements OldStreams {
 
     @Override
@@ -21,5 +22,10 @@ public final class EarlierStreams implements OldStreams {
     @Override
     public Optional<Recovery> withoutState(Series series, List<GraphStatus> rounds, Supplier<Pipeline> program) {
         return new LegacyStream(series, rounds).withoutState(program.get());
+    }
+
+    @Override
+    public Recovery afterDirectWrites(Recovery start, RecordedRound round) {
+        return DirectRounds.after(start, round);
     }
 }

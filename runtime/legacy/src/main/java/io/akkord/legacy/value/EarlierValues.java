@@ -82,6 +82,7 @@ public final class EarlierValues implements OldValues {
             case "api" -> ApiRecords.CHANGES;
             case "image" -> ImageRecords.CHANGES;
             case "learn" -> LearnRecords.CHANGES;
+            case "stream" -> StreamRecords.CHANGES;
             default -> Map.of();
         };
         return changes.getOrDefault(className, RecordChange.NONE);

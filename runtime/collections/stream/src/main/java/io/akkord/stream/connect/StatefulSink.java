@@ -9,8 +9,6 @@ import java.util.OptionalLong;
  * Extends a sink with state between batches and with time-based actions, such as rolling files. The stream calls
  * {@link #write(Context, List)} for every batch, including empty batches, and durably records the returned state.
  *
- * <p>Only the last batches of a stream of release 0.2 call {@link #write(BatchId, List)}.
- *
  * @param <T> the type of the records
  */
 public interface StatefulSink<T> extends Sink<T> {
@@ -24,7 +22,7 @@ public interface StatefulSink<T> extends Sink<T> {
      *     the stream finishes permanently
      * @param isLast whether the stream stops after this batch, in which case the sink must publish all buffered records
      * @param memo the memo that the sink returned for the previous batch, or an empty string
-     * @param eventTimes the event time of each record; empty in a round that release 0.3 began
+     * @param eventTimes the event time of each record, or an empty list if these are unknown
      * @param previous the number of the last batch with records that this sink has accepted, if it is known
      */
     record Context(

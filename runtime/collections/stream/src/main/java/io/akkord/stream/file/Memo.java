@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * What a stream remembers of a file. The text has four lines. Workers of release 0.2 write a modification time as the third
- * and only compare it, so it holds all that they do not know.
+ * What a stream remembers of a file. The text has four lines. If the third has only the version of the file, nothing but
+ * its head is known.
  *
  * @param ready the offset up to which the file can be read at once
  * @param dueMillis when the rest can be read if the file does not change, or {@link #UNTIMED}

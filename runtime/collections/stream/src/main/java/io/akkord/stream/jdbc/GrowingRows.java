@@ -73,7 +73,7 @@ public record GrowingRows(String name, Jdbc database, String query, String colum
     @Override
     public List<Range> survey(Map<String, Range> last, boolean isFinal) throws IOException {
         long millis = Session.current().now().toEpochMilli();
-        return survey(last, new RowsSurvey.Request(millis, isFinal, true, split -> {}, description -> {
+        return survey(last, new RowsSurvey.Request(millis, isFinal, split -> {}, description -> {
             throw DataLoss.refused(description);
         }));
     }
@@ -81,8 +81,8 @@ public record GrowingRows(String name, Jdbc database, String query, String colum
     @Override
     public List<Range> survey(Survey survey) throws IOException {
         long millis = survey.now().toEpochMilli();
-        List<Range> ranges = survey(
-                survey.last(), new RowsSurvey.Request(millis, survey.isFinal(), false, survey::blocked, survey::lost));
+        List<Range> ranges =
+                survey(survey.last(), new RowsSurvey.Request(millis, survey.isFinal(), survey::blocked, survey::lost));
         ranges.subList(0, ranges.size() - 1).forEach(closed -> survey.idle(closed.split()));
         return ranges;
     }

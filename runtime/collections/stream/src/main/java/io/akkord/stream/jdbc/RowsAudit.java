@@ -33,8 +33,7 @@ final class RowsAudit {
         this.checkedMillis = WorkerNotes.current().lastChecked(poll.source(), memo);
         this.counts = memo.checks()
                 .map(Checks::counts)
-                .orElse(new ReadCounts(
-                        List.of(memo.audit().older(), memo.audit().newer()), List.of()));
+                .orElseGet(() -> new ReadCounts(memo.audit().latest(last.to()), List.of()));
         this.landmarks = memo.checks().map(Checks::landmarks).orElse(List.of());
     }
 
@@ -72,11 +71,9 @@ final class RowsAudit {
         return last.to() != memo.planned().to();
     }
 
-    /** A memo of release 0.2 has counts for the latest rows only. */
+    /** A memo without checks has counts for the latest rows only. */
     private boolean needsBaseline() {
-        return wasRewound()
-                || (!request.isVersion2()
-                        && counts.parts().getFirst().from() > poll.scale().lowest());
+        return wasRewound() || counts.parts().getFirst().from() > poll.scale().lowest();
     }
 
     Optional<Loss> findLoss() throws SQLException {

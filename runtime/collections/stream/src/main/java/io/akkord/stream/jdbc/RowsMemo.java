@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a survey of a growing table leaves for its reader and for the next survey. Workers of release 0.2 read and write all
- * components but the optional ones.
+ * What a survey of a growing table leaves for its reader and for the next survey.
  *
  * @param planned is the range that the survey has returned
  */
@@ -19,7 +18,7 @@ record RowsMemo(OffsetType scale, Counted planned, Horizon horizon, Audit audit,
     /**
      * So many rows are from one offset up to another.
      *
-     * @param sum is their {@link RowsChecksum}. It is empty without rows, and for those that were last counted before release 0.4
+     * @param sum is their {@link RowsChecksum}. It is empty without rows, and if it is unknown
      */
     record Counted(
             long from,
@@ -65,11 +64,21 @@ record RowsMemo(OffsetType scale, Counted planned, Horizon horizon, Audit audit,
     }
 
     /**
-     * The rows that were read last, in the form in which workers of release 0.2 count them again.
+     * When the memo was made.
      *
-     * @param sinceMillis is when the memo was made
+     * @param older with the newer ones, the rows that were read last. Only a stored memo without checks has them
      */
-    record Audit(Counted older, Counted newer, long sinceMillis) {}
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    record Audit(Optional<Counted> older, Optional<Counted> newer, long sinceMillis) {
+
+        static Audit since(long millis) {
+            return new Audit(Optional.empty(), Optional.empty(), millis);
+        }
+
+        List<Counted> latest(long offset) {
+            return List.of(older.orElse(Counted.noneAt(offset)), newer.orElse(Counted.noneAt(offset)));
+        }
+    }
 
     /** @param wasFinal whether the survey that made the memo was final */
     record Checks(ReadCounts counts, List<Landmark> landmarks, boolean wasFinal) {}

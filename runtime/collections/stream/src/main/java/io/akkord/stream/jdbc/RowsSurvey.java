@@ -23,8 +23,7 @@ import java.util.function.Consumer;
  */
 final class RowsSurvey {
 
-    /** @param isVersion2 whether the stream has the format of release 0.2, whose workers drop the checks from a memo */
-    record Request(long millis, boolean isFinal, boolean isVersion2, Consumer<String> blocked, Consumer<String> lost) {}
+    record Request(long millis, boolean isFinal, Consumer<String> blocked, Consumer<String> lost) {}
 
     /** The memo of a split whose place another has taken. */
     static final String CLOSED = "";
@@ -54,7 +53,7 @@ final class RowsSurvey {
 
     private static Range beginning(OffsetType scale) {
         Counted none = Counted.noneAt(scale.lowest());
-        RowsMemo memo = new RowsMemo(scale, none, Horizon.at(none.to()), new Audit(none, none, 0), Optional.empty());
+        RowsMemo memo = new RowsMemo(scale, none, Horizon.at(none.to()), Audit.since(0), Optional.empty());
         return new Range(SPLIT, none.to(), none.to(), none.to(), memo.text());
     }
 
@@ -126,11 +125,8 @@ final class RowsSurvey {
         if (!hasCaughtUp && to == from) {
             request.blocked().accept(split);
         }
-        // A stream of version 2 does not pause between its surveys while there is lag.
-        boolean hidesLag = request.isVersion2()
-                && !request.isFinal()
-                && ready.size() < poll.source().batchRows();
-        long lag = hasCaughtUp || hidesLag ? 0 : Math.max(1, estimateRows(offsets, end) - ready.size());
+
+        long lag = hasCaughtUp ? 0 : Math.max(1, estimateRows(offsets, end) - ready.size());
         return new Range(split, from, to, to + lag, memoFor(planned));
     }
 
@@ -138,7 +134,7 @@ final class RowsSurvey {
     private boolean advanceHorizon(long from, long end) throws SQLException {
         boolean isOutdated = request.isFinal()
                         != memo.checks().map(Checks::wasFinal).orElse(false)
-                || (horizon.seen() > horizon.settled() && horizon.awaited().isEmpty() && !request.isVersion2());
+                || (horizon.seen() > horizon.settled() && horizon.awaited().isEmpty());
         boolean isFresh = request.millis() - horizon.seenMillis() - FRESH_MILLIS
                 < poll.source().settlingMillis();
         boolean hasSettled = !isOutdated && settle(from);
@@ -203,8 +199,6 @@ final class RowsSurvey {
             audit.noteUnchanged();
             return last.memo();
         }
-        Counted recent = checks.get().counts().recent();
-        Audit former = new Audit(Counted.noneAt(recent.from()), recent, request.millis());
-        return new RowsMemo(poll.scale(), planned, horizon, former, checks).text();
+        return new RowsMemo(poll.scale(), planned, horizon, Audit.since(request.millis()), checks).text();
     }
 }

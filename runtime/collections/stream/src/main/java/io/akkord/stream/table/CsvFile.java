@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One split of {@link CsvFiles}. Its memo has the version of the file and, once the file has rested, the number of rows in each of its
- * partitions, so that a batch parses only those that it needs. Since release 0.4, its {@link FileContent} follows these numbers.
+ * partitions, so that a batch parses only those that it needs. Its {@link FileContent} follows these numbers, if that is known.
  */
 record CsvFile(StoredFile file, CsvOptions options) {
 

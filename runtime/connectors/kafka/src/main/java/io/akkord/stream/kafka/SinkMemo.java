@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  *
  * @param time when that batch was planned
  * @param ends for each partition, an offset that separates that batch and all earlier ones from the next
- * @param epochs the leader epoch in which each partition had its end. It is empty in a memo of release 0.3
+ * @param epochs the leader epoch in which each partition had its end, if that is known
  */
 record SinkMemo(String topicId, Instant time, List<Long> ends, Map<Integer, Integer> epochs) {
 

@@ -11,6 +11,14 @@ public sealed interface Edge {
 
     List<Step> steps();
 
+    /** Returns the edge with the operator's {@link KeyedOperator#withPanes}. */
+    default Edge withPanes() {
+        return this instanceof ToOperator to
+                ? new ToOperator(
+                        to.steps(), to.stage(), to.input(), to.operator().withPanes(), to.side(), to.key(), to.value())
+                : this;
+    }
+
     /**
      * @param stage the index of the receiving stage
      * @param input the index of this edge among those that lead there

@@ -17,8 +17,7 @@ import java.util.stream.Stream;
  * What a stream remembers of its program, in order to match the next one with its offsets and state.
  *
  * @param nodes has one for each stage of the job, in the same order
- * @param shares as in {@link Pipeline#compile}. Release 0.2 read a source once for each branch that used it, and a converted
- *     stream that did so keeps these separate offsets
+ * @param shares as in {@link Pipeline#compile}. If it is false, each branch has offsets of its own in a source
  */
 public record Layout(List<Node> nodes, int nextId, boolean shares) {
 
@@ -29,7 +28,7 @@ public record Layout(List<Node> nodes, int nextId, boolean shares) {
      * @param sources for each side of an operator, the ids of the sources that feed it. It is empty for a source
      * @param detail a hash of what tells apart stages of the same shape, but may change
      * @param settings a hash of the settings of a source
-     * @param lateness how long an operator keeps its closed windows, in milliseconds
+     * @param latenessMillis how long an operator keeps its closed windows
      * @param horizon windows that end at or before this time may have been deleted under a smaller lateness
      * @param functions see {@link Stage.Keyed#functions}
      */
@@ -41,22 +40,17 @@ public record Layout(List<Node> nodes, int nextId, boolean shares) {
             DeclaredTypes declared,
             int detail,
             int settings,
-            Optional<Long> lateness,
+            long latenessMillis,
             Optional<Long> horizon,
             Optional<Long> functions) {
-
-        long latenessMillis() {
-            return lateness.orElse(0L);
-        }
 
         /** Continues the node of the former program, whose watermark has reached a time. */
         public Node after(Optional<Node> former, long reached) {
             long kept = former.map(Node::latenessMillis).orElse(0L);
             Optional<Long> known = former.flatMap(Node::horizon);
-            Optional<Long> next = latenessMillis() > kept
-                    ? Optional.of(Math.max(known.orElse(Long.MIN_VALUE), reached - kept))
-                    : known;
-            return new Node(id, shape, name, sources, declared, detail, settings, lateness, next, functions);
+            Optional<Long> next =
+                    latenessMillis > kept ? Optional.of(Math.max(known.orElse(Long.MIN_VALUE), reached - kept)) : known;
+            return new Node(id, shape, name, sources, declared, detail, settings, latenessMillis, next, functions);
         }
 
         public List<Integer> allSources() {

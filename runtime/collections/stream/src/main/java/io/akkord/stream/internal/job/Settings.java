@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 /**
  * The options of a stream, as {@code StreamOptions} describes them.
  *
- * @param rules the options that streams of release 0.2 have too
  * @param maxLagMillis is negative if the watermark does not follow the clock
  * @param skipped the identifiers of the records that an operator has skipped since the program was started
  */

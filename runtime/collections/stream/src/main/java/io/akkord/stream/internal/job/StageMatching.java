@@ -1,7 +1,6 @@
 package io.akkord.stream.internal.job;
 
 import io.akkord.stream.connect.Source;
-import io.akkord.stream.internal.AddedValues;
 import io.akkord.stream.internal.state.DeclaredTypes;
 import io.akkord.stream.value.StreamException;
 import java.util.ArrayList;
@@ -136,7 +135,7 @@ final class StageMatching {
                     keyed.declared(),
                     detail,
                     0,
-                    AddedValues.unlessZero(keyed.operator().latenessMillis()),
+                    keyed.operator().latenessMillis(),
                     Optional.empty(),
                     keyed.functions());
         }
@@ -149,7 +148,7 @@ final class StageMatching {
                 DeclaredTypes.NONE,
                 sinks.hashCode(),
                 source.toString().hashCode(),
-                Optional.empty(),
+                0,
                 Optional.empty(),
                 Optional.empty());
     }

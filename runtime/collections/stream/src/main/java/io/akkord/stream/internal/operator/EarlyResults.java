@@ -44,7 +44,6 @@ final class EarlyResults {
             long[] all =
                     panes.stream().mapToLong(Long::longValue).filter(isNeeded).toArray();
             if (all.length > 0) {
-                // A known timer is set again, because a program of release 0.3 drops the partition's note of it.
                 long due = stored == null ? clockMillis + intervalMillis : stored.number(0);
                 state.put(key, CHANGES, new StateEntry(StateEntry.UNDECLARED, all, due));
                 state.setClockTimer(due, key, PartitionState.noSuffix(), StateEntry.MARKER);

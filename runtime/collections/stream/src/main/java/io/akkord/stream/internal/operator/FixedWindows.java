@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Tumbling and sliding windows without options, as release 0.3 can run them. Records are reduced into whole windows where they are made. */
+/** Tumbling and sliding windows without options. Records are reduced into whole windows where they are made. */
 public record FixedWindows(long sizeMillis, long slideMillis, Portable<Operation2<Object, Object, Object>> reduce)
         implements KeyedOperator {
 

@@ -68,9 +68,6 @@ public sealed interface KeyedOperator
 
         /** When the batch was planned. */
         long clockMillis();
-
-        /** Whether the round stores its output, as all do that release 0.3 did not begin. */
-        boolean hasOutbox();
     }
 
     /** The operator at work on one partition for one batch. */
@@ -142,7 +139,7 @@ public sealed interface KeyedOperator
         return false;
     }
 
-    /** The operator that sends the records in a round with an outbox. */
+    /** The operator whose sender reduces each record once, however many windows it belongs to. */
     default KeyedOperator withPanes() {
         return this;
     }

@@ -11,7 +11,6 @@ import io.akkord.stream.process.MapState;
 import io.akkord.stream.process.ProcessContext;
 import io.akkord.stream.process.SideOutput;
 import io.akkord.stream.process.ValueState;
-import io.akkord.stream.value.StreamException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,10 +141,7 @@ final class ProcessCall implements ProcessContext<Object, Object> {
         if (timers == Timers.REFUSED) {
             throw Processing.noTimerFunction();
         }
-        if (!out.hasOutbox()) {
-            throw new StreamException(
-                    "a round that release 0.3 began cannot set a processing-time timer; resume the stream, which converts it");
-        }
+
         clockTimer.ifPresent(own -> requireLater(Instant.ofEpochMilli(own), at));
         if (timers != Timers.IGNORED) {
             state.setClockTimer(

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The windows that are stored without panes, as one timer without a suffix for each key and window. Plain tumbling windows have this
- * form, and so have sliding windows of release 0.3.
+ * form, and so have sliding windows that were sent {@linkplain KeyedOperator#withPanes without panes}.
  */
 final class WholeWindows {
     private final long sizeMillis;

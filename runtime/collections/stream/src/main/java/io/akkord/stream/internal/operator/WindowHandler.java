@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 
 /**
  * Runs tumbling and sliding windows on one partition. The senders decide whether records come as whole windows or as panes. This
- * class goes by what it receives and finds, so it continues any mixture of both forms, whatever the options and the release that began it
+ * class goes by what it receives and finds, so it continues any mixture of both forms, whatever the options
  * are.
  */
 final class WindowHandler implements KeyedOperator.Handler {

@@ -5,8 +5,8 @@ import io.akkord.api.Session;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.internal.job.Settings;
 import io.akkord.stream.internal.store.StateFolder;
+import io.akkord.stream.internal.task.Outputs;
 import io.akkord.stream.internal.task.Receipt;
-import io.akkord.stream.internal.task.WriteTask;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.Optional;
 public record DeliveryTask(
         StateFolder folder,
         String series,
-        WriteTask.Target target,
+        Outputs.Target target,
         Map<Integer, Source> sources,
         Policy policy,
         Pace pace)

@@ -89,7 +89,7 @@ final class EntryDelivery {
             return next;
         }
         RestoreCheck check =
-                new RestoreCheck(task.series(), List.of(), task.policy().acceptsDuplicates(), Optional.of(1));
+                new RestoreCheck(task.series(), List.of(), task.policy().acceptsDuplicates(), 1);
         Callable<Long> ask =
                 () -> Math.max(next, check.firstUnwritten(output, Math.max(position.next(), entry.first())));
         return notes.firstNumber(next, () -> bounded(batchId(next), -1, ask));

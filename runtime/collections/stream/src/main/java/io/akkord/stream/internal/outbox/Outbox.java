@@ -23,12 +23,11 @@ import java.util.stream.Stream;
  *
  * @param queues by the name of their output
  * @param phase that of the last stored batch
- * @param hasLimits whether the batches of any sink are split or combined
  */
-public record Outbox(Map<String, SinkQueue> queues, Receipt.Phase phase, boolean hasLimits) {
+public record Outbox(Map<String, SinkQueue> queues, Receipt.Phase phase) {
 
     public Outbox withPhase(Receipt.Phase other) {
-        return new Outbox(queues, other, hasLimits);
+        return new Outbox(queues, other);
     }
 
     public SinkQueue queue(String output) {
@@ -55,12 +54,9 @@ public record Outbox(Map<String, SinkQueue> queues, Receipt.Phase phase, boolean
         return queues.values().stream().anyMatch(SinkQueue::isBehind);
     }
 
-    /** The phase that a receipt shows, which keeps a program of release 0.3 from taking over what it would not understand. */
-    public Receipt.Phase visiblePhase(long nextBatch) {
-        boolean isUnusual = hasLimits
-                || queues.values().stream()
-                        .anyMatch(queue -> queue.position().isSlow() || !queue.followsBatches(nextBatch));
-        return !isEmpty() || (isUnusual && !phase.isOver()) ? Receipt.Phase.UNDELIVERED : phase;
+    /** The phase that a receipt shows, so that a stream is not over while output waits. */
+    public Receipt.Phase visiblePhase() {
+        return isEmpty() ? phase : Receipt.Phase.UNDELIVERED;
     }
 
     /** The batch interval, which is longer while a sink catches up. */
@@ -165,14 +161,14 @@ public record Outbox(Map<String, SinkQueue> queues, Receipt.Phase phase, boolean
                                         last.isOver()));
             }
         }
-        return new Outbox(next, last, hasLimits);
+        return new Outbox(next, last);
     }
 
     public Outbox closingDue(Map<String, Batching> sinks, Settings settings, long now) {
         Map<String, SinkQueue> next = new TreeMap<>(queues);
         sinks.forEach((output, batching) ->
                 next.computeIfPresent(output, (same, queue) -> queue.closingDue(batching, limitOf(settings), now)));
-        return new Outbox(next, phase, hasLimits);
+        return new Outbox(next, phase);
     }
 
     /** Moves all inline segments into one file, so that the journal does not repeat them in every round. */
@@ -198,7 +194,7 @@ public record Outbox(Map<String, SinkQueue> queues, Receipt.Phase phase, boolean
                 .map(entry ->
                         entry.withSegments(entry.segments().stream().map(move).toList()))
                 .toList()));
-        return new Outbox(next, phase, hasLimits);
+        return new Outbox(next, phase);
     }
 
     /**
@@ -221,6 +217,6 @@ public record Outbox(Map<String, SinkQueue> queues, Receipt.Phase phase, boolean
             }
             return queue.abandoned();
         });
-        return new Outbox(next, phase.restarted(), !sinks.values().stream().allMatch(Batching.WHOLE::equals));
+        return new Outbox(next, phase.restarted());
     }
 }

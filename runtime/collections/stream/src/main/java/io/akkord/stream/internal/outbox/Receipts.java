@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Computes the receipts from which the planner of a round with an outbox learns what earlier batches have left to do. */
+/** Computes the receipts from which the planner learns what earlier batches have left to do. */
 public final class Receipts {
     private Receipts() {}
 

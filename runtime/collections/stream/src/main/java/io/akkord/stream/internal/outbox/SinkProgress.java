@@ -1,7 +1,7 @@
 package io.akkord.stream.internal.outbox;
 
+import io.akkord.stream.internal.task.Outputs;
 import io.akkord.stream.internal.task.Receipt;
-import io.akkord.stream.internal.task.WriteTask;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ public record SinkProgress(
         Receipt.Counts counts,
         List<Segment> letters) {
 
-    public static SinkProgress start(WriteTask.Target target, Outbox outbox, Receipt receipt) {
+    public static SinkProgress start(Outputs.Target target, Outbox outbox, Receipt receipt) {
         String name = target.output().name();
         Optional<Receipt.SinkState> state = Optional.ofNullable(receipt.sinks().get(name));
         return new SinkProgress(

@@ -8,11 +8,11 @@ import io.akkord.stream.internal.source.Slice;
 import io.akkord.stream.internal.source.SourcePlan;
 import io.akkord.stream.internal.store.StateFolder;
 import io.akkord.stream.internal.task.Commit;
-import io.akkord.stream.internal.task.Delivery;
 import io.akkord.stream.internal.task.Dropped;
+import io.akkord.stream.internal.task.Feeds;
 import io.akkord.stream.internal.task.OutputRecords;
+import io.akkord.stream.internal.task.Outputs;
 import io.akkord.stream.internal.task.Receipt;
-import io.akkord.stream.internal.task.WriteTask;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +25,10 @@ import java.util.TreeMap;
  * Encodes the output of a batch for each sink. It returns nothing for a step without a batch.
  *
  * @param sources by their ids
- * @param isRepeated whether a round without an outbox may have written the batch, which must then stay whole
+ * @param isRepeated whether the sinks may have the batch already, which must then stay whole
  */
 public record StoreTask(
-        StateFolder folder, Delivery.Gather gather, WriteTask sinks, Map<Integer, Source> sources, boolean isRepeated)
+        StateFolder folder, Feeds feeds, Outputs sinks, Map<Integer, Source> sources, boolean isRepeated)
         implements Operation5<BatchPlan, Intake, Commit, List<List<Object>>, List<Dropped>, Optional<StoredBatch>> {
 
     @Override
@@ -40,7 +40,7 @@ public record StoreTask(
         }
         Dropped dropped = Dropped.sum(drops);
         Receipt receipt = sinks.computed(plan, intake, commit, dropped);
-        List<OutputRecords> outputs = new ArrayList<>(gather.collect(pieces));
+        List<OutputRecords> outputs = new ArrayList<>(feeds.collect(pieces));
 
         // A rewind to the watermark before this batch, or to an earlier time, reads these records again.
         long floor = plan.sources().values().stream()
@@ -50,7 +50,7 @@ public record StoreTask(
         outputs.add(OutputRecords.of(dropped.kept(), floor));
         Map<String, Entry> entries = new TreeMap<>();
         for (int i = 0; i < sinks.targets().size(); i++) {
-            WriteTask.Target target = sinks.targets().get(i);
+            Outputs.Target target = sinks.targets().get(i);
             Batching batching =
                     isRepeated ? Batching.WHOLE : Batching.of(target.output().sink());
             entries.put(

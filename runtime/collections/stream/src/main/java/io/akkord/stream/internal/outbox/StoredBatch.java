@@ -1,14 +1,14 @@
 package io.akkord.stream.internal.outbox;
 
+import io.akkord.stream.internal.task.Outputs;
 import io.akkord.stream.internal.task.Receipt;
-import io.akkord.stream.internal.task.WriteTask;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * The output of a batch. Once this is recorded, the batch is never computed again.
  *
- * @param receipt see {@link WriteTask#computed}
+ * @param receipt see {@link Outputs#computed}
  * @param entries by the name of their output
  */
 public record StoredBatch(Receipt receipt, Map<String, Entry> entries) {

@@ -22,15 +22,15 @@ import io.akkord.stream.internal.source.Watermarks;
 import io.akkord.stream.internal.state.Rescaling;
 import io.akkord.stream.internal.store.PartitionId;
 import io.akkord.stream.internal.task.Commit;
-import io.akkord.stream.internal.task.Delivery;
 import io.akkord.stream.internal.task.Dropped;
+import io.akkord.stream.internal.task.Feeds;
 import io.akkord.stream.internal.task.OperatorTask;
+import io.akkord.stream.internal.task.Outputs;
 import io.akkord.stream.internal.task.PlanTask;
 import io.akkord.stream.internal.task.ReadTask;
 import io.akkord.stream.internal.task.Receipt;
 import io.akkord.stream.internal.task.RestoreCheck;
 import io.akkord.stream.internal.task.Routing;
-import io.akkord.stream.internal.task.WriteTask;
 import io.akkord.stream.internal.time.Event;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,7 +54,7 @@ final class BatchTasks {
     private final Map<Integer, ReadTask> readers = new TreeMap<>();
     private final Map<Integer, OperatorTask> operators = new TreeMap<>();
     private final List<Job.Link> feeds;
-    private final WriteTask write;
+    private final Outputs outputs;
     private final Watermarks watermarks;
     private final long startMillis;
     private final OutboxTasks sinks;
@@ -90,14 +90,13 @@ final class BatchTasks {
         Rules rules = job.settings().rules();
         this.routings = job.stages().stream()
                 .map(stage -> new Routing(
-                        stage.edges(),
+                        stage.edges().stream().map(Edge::withPanes).toList(),
                         job.tables(),
                         parallelism,
                         rules.skipsPoison(),
                         rules.aside().isPresent(),
                         start.life().since(),
-                        Optional.of(true),
-                        job.settings().skipped()))
+                        job.settings().skipIds()))
                 .toList();
         job.stages(Stage.Read.class)
                 .forEach((index, stage) -> readers.put(
@@ -121,13 +120,13 @@ final class BatchTasks {
                                 routings.get(index),
                                 Optional.empty())));
         this.feeds = job.links(Edge.ToSink.class::isInstance);
-        Delivery.Gather gather = new Delivery.Gather(
-                job.outputs().size(), feeds.stream().map(this::feed).toList());
-        this.write = writeTask(stream);
+        Feeds toSinks =
+                new Feeds(job.outputs().size(), feeds.stream().map(this::feed).toList());
+        this.outputs = outputs(stream);
         Map<Integer, Source> sources = new TreeMap<>();
         readers.values()
                 .forEach(reader -> sources.put(reader.source(), reader.head().source()));
-        StoreTask store = new StoreTask(start.life().folder(), gather, write, sources, isRepeated);
+        StoreTask store = new StoreTask(start.life().folder(), toSinks, outputs, sources, isRepeated);
         this.sinks = new OutboxTasks(job, start, store, this::placed, offsets, startMillis);
         this.earlierReceipt = sinks.receipt();
         this.watermarks = new Watermarks(
@@ -137,28 +136,26 @@ final class BatchTasks {
                         .map(ReadTask::source)
                         .toList(),
                 rules.idleMillis(),
-                job.settings().maxLagMillis(),
-                Optional.of(true));
+                job.settings().maxLagMillis());
     }
 
-    private Delivery.Feed feed(Job.Link link) {
+    private Feeds.Feed feed(Job.Link link) {
         Stage from = job.stages().get(link.stage());
-        return new Delivery.Feed(
+        return new Feeds.Feed(
                 ((Edge.ToSink) from.edges().get(link.edge())).output(),
                 from instanceof Stage.Read,
                 from instanceof Stage.Keyed keyed && keyed.operator() instanceof ArrivalOrder);
     }
 
-    private WriteTask writeTask(String stream) {
-        List<Job.Output> outputs = job.allOutputs();
-        List<WriteTask.Target> targets = IntStream.range(0, outputs.size())
-                .mapToObj(i -> new WriteTask.Target(
-                        outputs.get(i),
-                        layout.ids(job.sourcesOf(i < job.outputs().size() ? job.inputsOfSink(i) : feeds))))
+    private Outputs outputs(String stream) {
+        List<Job.Output> all = job.allOutputs();
+        List<Outputs.Target> targets = IntStream.range(0, all.size())
+                .mapToObj(i -> new Outputs.Target(
+                        all.get(i), layout.ids(job.sourcesOf(i < job.outputs().size() ? job.inputsOfSink(i) : feeds))))
                 .toList();
         Map<Integer, List<Integer>> sources = new TreeMap<>();
         operators.values().forEach(operator -> sources.put(operator.id(), operator.sources()));
-        return new WriteTask(stream, start.life().mark(), targets, sources);
+        return new Outputs(stream, start.life().mark(), targets, sources);
     }
 
     private Task<Commit> rescaled() {
@@ -192,10 +189,10 @@ final class BatchTasks {
                 settings.acceptsLosses(),
                 job.tables(),
                 new RestoreCheck(
-                        write.series(),
+                        outputs.series(),
                         checkedOutputs(),
                         settings.acceptsDuplicates(),
-                        Optional.of(job.allOutputs().size())));
+                        job.allOutputs().size()));
         while (step < cadence.steps()) {
             add(
                     placed(Task.combine(planner, Task.literal(step), offsets, earlierReceipt, tables), 0)
@@ -216,7 +213,7 @@ final class BatchTasks {
                 .toList();
     }
 
-    /** Adds the last batch of a round without an outbox, if it is not known whether the sinks have it. */
+    /** Adds a recorded batch that the sinks may have already. */
     void repeat(Task<Recovery> origin, Recovery.InDoubt recorded) {
         operators.replaceAll((stage, operator) -> operator.repeating(recorded.cuts()));
         add(

@@ -18,7 +18,6 @@ import io.akkord.stream.internal.task.Receipt;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -27,7 +26,6 @@ import java.util.stream.Stream;
  *
  * @param parallelism the number of partitions that each operator's state has
  * @param state by the id of the operator, as are the schemas
- * @param stored is empty until a round has had an outbox
  */
 public record Checkpoint(
         Life life,
@@ -36,7 +34,7 @@ public record Checkpoint(
         Map<Integer, List<Partition>> state,
         Map<Integer, StateSchema> schemas,
         Receipt receipt,
-        Optional<Outbox> stored) {
+        Outbox outbox) {
 
     /**
      * A stream from its first start or a rewind until the next rewind.
@@ -57,47 +55,43 @@ public record Checkpoint(
     }
 
     public static Checkpoint empty(Life life, Layout layout, Receipt receipt) {
-        return new Checkpoint(life, layout, 0, Map.of(), Map.of(), receipt, Optional.empty());
+        return new Checkpoint(life, layout, 0, Map.of(), Map.of(), receipt, new Outbox(Map.of(), receipt.phase()));
     }
 
-    public static Checkpoint after(Checkpoint before, Commit commit, Receipt receipt) {
-        Map<Integer, StateSchema> schemas = new TreeMap<>(before.schemas);
-        commit.schemas().forEach((id, discovered) -> schemas.merge(id, discovered, StateSchema::plus));
-        int parallelism =
+    /** The checkpoint with another state and receipt, and the same waiting output. */
+    public Checkpoint after(Commit commit, Receipt reached) {
+        Map<Integer, StateSchema> all = new TreeMap<>(schemas);
+        commit.schemas().forEach((id, discovered) -> all.merge(id, discovered, StateSchema::plus));
+        int partitions =
                 commit.state().values().stream().findAny().map(List::size).orElse(0);
-        return new Checkpoint(before.life, before.layout, parallelism, commit.state(), schemas, receipt, before.stored);
-    }
-
-    /** The checkpoint after the stored batches of a round with an outbox, and after the recorded deliveries. */
-    Checkpoint after(List<StoredBatch> batches, Commit commit, List<SinkProgress> sinks) {
-        Receipt reached = Receipts.last(receipt, batches, sinks);
-        return after(this, commit, reached).with(outbox().after(batches, sinks, reached.batches()));
-    }
-
-    Outbox outbox() {
-        Outbox known = stored.orElse(new Outbox(Map.of(), receipt.phase(), false));
-        return receipt.phase() == Receipt.Phase.UNDELIVERED ? known : known.withPhase(receipt.phase());
-    }
-
-    Checkpoint with(Outbox outbox) {
         return new Checkpoint(
                 life,
                 layout,
-                parallelism,
-                state,
-                schemas,
-                receipt.withPhase(outbox.visiblePhase(receipt.batches())),
-                Optional.of(outbox));
+                partitions,
+                commit.state(),
+                all,
+                reached,
+                reached.phase() == Receipt.Phase.UNDELIVERED ? outbox : outbox.withPhase(reached.phase()));
+    }
+
+    /** The checkpoint after the stored batches of a round, and after the recorded deliveries. */
+    Checkpoint after(List<StoredBatch> batches, Commit commit, List<SinkProgress> sinks) {
+        Receipt reached = Receipts.last(receipt, batches, sinks);
+        return after(commit, reached).with(outbox.after(batches, sinks, reached.batches()));
+    }
+
+    Checkpoint with(Outbox next) {
+        return new Checkpoint(life, layout, parallelism, state, schemas, receipt.withPhase(next.visiblePhase()), next);
     }
 
     Checkpoint with(List<Layout.Node> nodes) {
         Layout next = new Layout(List.copyOf(nodes), layout.nextId(), layout.shares());
-        return new Checkpoint(life, next, parallelism, state, schemas, receipt, stored);
+        return new Checkpoint(life, next, parallelism, state, schemas, receipt, outbox);
     }
 
     /** The earliest batch whose output files are needed. */
     long firstOutput() {
-        return outbox().firstBatch(receipt.batches());
+        return outbox.firstBatch(receipt.batches());
     }
 
     /** Keeps the state of the operators that the job continues, and gives the others an empty one. */
@@ -107,10 +101,8 @@ public record Checkpoint(
         for (int id : next.ids(job.stages(Stage.Keyed.class).keySet())) {
             kept.put(id, state.getOrDefault(id, List.copyOf(Collections.nCopies(partitions, Partition.EMPTY))));
         }
-        Receipt restarted = receipt.restarted(job);
-        Checkpoint adapted = new Checkpoint(life, next, partitions, kept, checked, restarted, stored);
-        Outbox outbox = outbox().restarted(job);
-        return stored.isEmpty() && !outbox.hasLimits() ? adapted : adapted.with(outbox);
+        return new Checkpoint(life, next, partitions, kept, checked, receipt.restarted(job), outbox)
+                .with(outbox.restarted(job));
     }
 
     public Checkpoint restarted() {
@@ -121,7 +113,7 @@ public record Checkpoint(
                 state,
                 schemas,
                 receipt.restarted(),
-                stored.map(outbox -> outbox.withPhase(outbox.phase().restarted())));
+                outbox.withPhase(outbox.phase().restarted()));
     }
 
     StateSchema schema(int operator) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The part of the module for {@linkplain io.akkord.api.internal.OldData old data} that converts streams without a {@link Checkpoint}. */
+/** The part of the module for {@linkplain io.akkord.api.internal.OldData old data} that continues rounds without a {@link Checkpoint} or an outbox. */
 public interface OldStreams {
 
     /**
@@ -18,4 +18,7 @@ public interface OldStreams {
 
     /** Returns the offsets of a stream for a rewind, or nothing if these rounds have recorded nothing. */
     Optional<Recovery> withoutState(Series series, List<GraphStatus> rounds, Supplier<Pipeline> program);
+
+    /** Returns where a stream continues after an unfinished round that has written to its sinks without an outbox. */
+    Recovery afterDirectWrites(Recovery start, RecordedRound round);
 }

@@ -18,10 +18,10 @@ import io.akkord.stream.internal.source.BatchPlan;
 import io.akkord.stream.internal.source.Intake;
 import io.akkord.stream.internal.source.Offsets;
 import io.akkord.stream.internal.task.Commit;
-import io.akkord.stream.internal.task.Delivery;
 import io.akkord.stream.internal.task.Dropped;
+import io.akkord.stream.internal.task.Feeds;
+import io.akkord.stream.internal.task.Outputs;
 import io.akkord.stream.internal.task.Receipt;
-import io.akkord.stream.internal.task.WriteTask;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ final class OutboxTasks {
     /**
      * The tasks of one batch that its output follows from.
      *
-     * @param pieces see {@link Delivery.Gather}
+     * @param pieces see {@link Feeds#collect}
      */
     record Computed(
             Task<BatchPlan> plan,
@@ -151,7 +151,7 @@ final class OutboxTasks {
         Task<SinkProgress> progress;
         int deliveries;
 
-        Chain(WriteTask.Target target, long startMillis) {
+        Chain(Outputs.Target target, long startMillis) {
             this.output = target.output().name();
             SinkQueue queue = start.outbox().queue(output);
             SinkPosition position = queue.position();

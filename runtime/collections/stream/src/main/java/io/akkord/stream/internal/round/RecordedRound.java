@@ -23,16 +23,16 @@ public record RecordedRound(GraphHandle<Map<String, Object>> handle, Map<String,
         return new RecordedRound(handle, tasks);
     }
 
-    boolean has(String key) {
+    public boolean has(String key) {
         return tasks.get(key) == TaskStatus.State.COMPLETED;
     }
 
-    <T> T get(String key, Class<T> type) {
+    public <T> T get(String key, Class<T> type) {
         return type.cast(Results.await(handle.result(key)));
     }
 
     /** The number of first steps whose task with this prefix has completed. */
-    int count(String prefix) {
+    public int count(String prefix) {
         int steps = 0;
         while (has(prefix + steps)) {
             steps++;
@@ -56,7 +56,7 @@ public record RecordedRound(GraphHandle<Map<String, Object>> handle, Map<String,
     }
 
     /** The results of the first steps, which are fetched at the same time. */
-    <T> List<T> getAll(String prefix, int steps, Class<T> type) {
+    public <T> List<T> getAll(String prefix, int steps, Class<T> type) {
         List<CompletionStage<Object>> results = IntStream.range(0, steps)
                 .mapToObj(step -> handle.result(prefix + step))
                 .toList();

@@ -1,29 +1,24 @@
 package io.akkord.stream.internal.round;
 
+import io.akkord.api.internal.OldData;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.outbox.StoredBatch;
 import io.akkord.stream.internal.source.BatchPlan;
 import io.akkord.stream.internal.source.Intake;
 import io.akkord.stream.internal.source.Offsets;
 import io.akkord.stream.internal.task.Commit;
-import io.akkord.stream.internal.task.Receipt;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Where a stream continues. It follows from what its graphs have recorded, however they have ended.
  *
- * @param inDoubt the one batch of a round without an outbox that a sink may have got although that is not recorded. It
+ * @param inDoubt a batch that is not in the outbox, and that a sink may have got although that is not recorded. It
  *     has to be repeated as it was planned
  */
 public record Recovery(Checkpoint checkpoint, Offsets offsets, Optional<InDoubt> inDoubt) {
 
     public record InDoubt(BatchPlan plan, Intake intake, List<Commit.Cut> cuts) {}
-
-    /** Only rounds of release 0.3 name this operation. */
-    public static Offsets offsetsOf(Recovery origin) {
-        return origin.offsets;
-    }
 
     /** @param recorded makes the round wait until its program is stored, so that it can be resumed however early it fails */
     public static Offsets offsetsAfterJob(Recovery origin, Job recorded) {
@@ -35,7 +30,7 @@ public record Recovery(Checkpoint checkpoint, Offsets offsets, Optional<InDoubt>
     }
 
     /**
-     * Returns nothing if these rounds have recorded nothing, or only in the format of release 0.2.
+     * Returns nothing if these rounds have recorded nothing that leads to a checkpoint.
      *
      * @param rounds from the last completed one on
      */
@@ -52,10 +47,21 @@ public record Recovery(Checkpoint checkpoint, Offsets offsets, Optional<InDoubt>
                         && round.get(RoundKeys.ORIGIN, Object.class) instanceof Recovery origin) {
                     found = Optional.of(origin);
                 }
-                found = found.map(start -> round.hasOutbox() ? start.afterStored(round) : start.after(round));
+                found = found.map(start -> start.after(round));
             }
         }
         return found;
+    }
+
+    private Recovery after(RecordedRound round) {
+        if (round.hasOutbox()) {
+            return afterStored(round);
+        }
+        return round.tasks().containsKey(RoundKeys.WRITE + 0)
+                ? OldData.require(
+                                OldStreams.class, "the graph " + round.handle().id())
+                        .afterDirectWrites(this, round)
+                : this;
     }
 
     private Recovery afterStored(RecordedRound round) {
@@ -73,37 +79,11 @@ public record Recovery(Checkpoint checkpoint, Offsets offsets, Optional<InDoubt>
                 inDoubt.filter(any -> steps == 0));
     }
 
-    private Offsets offsetsAfter(List<BatchPlan> plans, List<Intake> intakes) {
+    public Offsets offsetsAfter(List<BatchPlan> plans, List<Intake> intakes) {
         Offsets reached = offsets;
         for (int step = 0; step < plans.size(); step++) {
             reached = reached.after(plans.get(step), intakes.get(step));
         }
         return reached;
-    }
-
-    private Recovery after(RecordedRound round) {
-        int written = round.count(RoundKeys.WRITE);
-        int committed = round.has(RoundKeys.COMMIT + written) ? written + 1 : written;
-        List<BatchPlan> plans = round.getAll(RoundKeys.PLAN, committed, BatchPlan.class);
-        List<Intake> intakes = round.getAll(RoundKeys.INTAKE, committed, Intake.class);
-        Offsets reached = offsetsAfter(plans.subList(0, written), intakes);
-        Optional<InDoubt> unwritten = committed > written && !plans.get(written).isSkipped()
-                ? Optional.of(new InDoubt(
-                        plans.get(written),
-                        intakes.get(written),
-                        round.get(RoundKeys.COMMIT + written, Commit.class).cuts()))
-                : Optional.empty();
-        if (written == 0) {
-            // A batch that is in doubt was computed from the rescaled state, if the round began with one.
-            Checkpoint start = round.has(RoundKeys.RESCALED)
-                    ? Checkpoint.after(checkpoint, round.get(RoundKeys.RESCALED, Commit.class), checkpoint.receipt())
-                    : checkpoint;
-            return new Recovery(start, offsets, inDoubt.or(() -> unwritten));
-        }
-        Commit commit = round.get(RoundKeys.COMMIT + (written - 1), Commit.class);
-        return new Recovery(
-                Checkpoint.after(checkpoint, commit, round.get(RoundKeys.WRITE + (written - 1), Receipt.class)),
-                reached,
-                unwritten);
     }
 }

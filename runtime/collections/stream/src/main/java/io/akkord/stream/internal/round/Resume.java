@@ -52,7 +52,7 @@ public record Resume(String stream, boolean acceptsLosses, Optional<Instant> rew
 
     static StreamException needsProgram() {
         return new StreamException(
-                "the stream has not stored its latest program, because it was stopped before it could, or still has the"
-                        + " format of release 0.2; start it from its program");
+                "the stream has not stored its latest program, because it was stopped before it could, or has not been"
+                        + " converted from an earlier release yet; start it from its program");
     }
 }

@@ -15,16 +15,14 @@ import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The last task of a round. It submits the next round, and deletes the graphs and files that are no longer needed.
  *
  * @param cleaned a hash of the snapshots at the last clean-up. Files only become garbage when these change
- * @param takeover see {@link RoundGraph#takeover}; it is empty in a round of release 0.3
+ * @param takeover see {@link RoundGraph#takeover}
  */
-public record RoundEnd(
-        String stream, long number, Cadence cadence, RoundStart start, int cleaned, Optional<Long> takeover)
+public record RoundEnd(String stream, long number, Cadence cadence, RoundStart start, int cleaned, long takeover)
         implements Operation4<Job, Checkpoint, Offsets, Instant, Boolean> {
 
     /** Returns whether another round follows. If its name is taken, a program has taken the stream over. */
@@ -46,7 +44,7 @@ public record RoundEnd(
         if (snapshots != cleaned || checkpoint.receipt().isOver()) {
             cleanUp(checkpoint);
         }
-        if (checkpoint.stored().isPresent() && checkpoint.receipt().phase() != Receipt.Phase.ENDED) {
+        if (checkpoint.receipt().phase() != Receipt.Phase.ENDED) {
             cleanUpOutput(checkpoint);
         }
         return follows;
@@ -62,7 +60,7 @@ public record RoundEnd(
         return new RoundGraph(
                         series,
                         number + 1,
-                        takeover.orElse(0L),
+                        takeover,
                         hasCaughtUp ? job.withSettings(job.settings().acceptingOnce(false)) : job)
                 .following(
                         checkpoint,
@@ -96,10 +94,7 @@ public record RoundEnd(
             checkpoint
                     .life()
                     .folder()
-                    .retainOutput(
-                            checkpoint.receipt().isOver()
-                                    ? checkpoint.firstOutput()
-                                    : start.firstOutput().orElse(0L));
+                    .retainOutput(checkpoint.receipt().isOver() ? checkpoint.firstOutput() : start.firstOutput());
         } catch (IOException e) {
             StreamLog.warn("Stream " + stream + " could not delete its delivered output this time: " + e.getMessage());
         }

@@ -81,9 +81,10 @@ public record RoundFigures(long read, long millis) implements Operation2<Checkpo
      * Computes the other figures, and tells the sources how far the stream has come.
      *
      * @param tables the names of the stream's lookup tables
-     * @param job is empty in a round of release 0.3, as is the number of the {@linkplain RoundGraph#takeover takeover}
+     * @param job has the sources that are told and named, if any
+     * @param takeover see {@link RoundGraph#takeover}
      */
-    public record Details(List<String> tables, Optional<Job> job, Optional<Long> takeover)
+    public record Details(List<String> tables, Optional<Job> job, long takeover)
             implements Operation2<Checkpoint, Offsets, Map<String, Object>> {
         @Override
         public Map<String, Object> apply(Checkpoint checkpoint, Offsets offsets) {
@@ -115,8 +116,7 @@ public record RoundFigures(long read, long millis) implements Operation2<Checkpo
                             held,
                             holder.map(Holder::split),
                             warning,
-                            takeover.map(round -> checkpoint.life().mark() + "/" + round)
-                                    .orElse(""))
+                            checkpoint.life().mark() + "/" + takeover)
                     .toOutput();
         }
 

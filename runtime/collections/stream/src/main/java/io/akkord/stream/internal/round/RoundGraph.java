@@ -67,8 +67,7 @@ public record RoundGraph(Series series, long number, long takeover, Job job, Tas
         return graph(
                 batches.checkpoint(),
                 batches.offsets(),
-                new RoundEnd(
-                        series.stream(), number, cadence, RoundStart.of(start, known), cleaned, Optional.of(takeover)),
+                new RoundEnd(series.stream(), number, cadence, RoundStart.of(start, known), cleaned, takeover),
                 Optional.of(batches).filter(any -> start.outbox().isFull(job.settings())));
     }
 
@@ -77,7 +76,7 @@ public record RoundGraph(Series series, long number, long takeover, Job job, Tas
         return graph(
                 checkpoint.map(Checkpoint::restarted),
                 offsets.map(Offsets::resumed),
-                new RoundEnd(series.stream(), number, Cadence.PREPARING, start, 0, Optional.of(takeover)),
+                new RoundEnd(series.stream(), number, Cadence.PREPARING, start, 0, takeover),
                 Optional.empty());
     }
 

@@ -4,17 +4,10 @@ import io.akkord.stream.internal.source.Offsets;
 import io.akkord.stream.internal.store.StateVersion;
 import io.akkord.stream.internal.task.Receipt;
 import java.util.List;
-import java.util.Optional;
 
 /** What the end of a round compares with, and the state that it must not delete yet. */
 public record RoundStart(
-        long batches,
-        long read,
-        long millis,
-        long late,
-        long poison,
-        List<StateVersion> versions,
-        Optional<Long> firstOutput) {
+        long batches, long read, long millis, long late, long poison, List<StateVersion> versions, long firstOutput) {
 
     static RoundStart of(Checkpoint checkpoint, Offsets offsets) {
         Receipt.Counts counts = checkpoint.receipt().counts();
@@ -25,6 +18,6 @@ public record RoundStart(
                 counts.late(),
                 counts.poison(),
                 checkpoint.versions(),
-                checkpoint.stored().map(outbox -> checkpoint.firstOutput()));
+                checkpoint.firstOutput());
     }
 }

@@ -31,7 +31,7 @@ public record SeriesCalls(Series series) {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration ROUND = Duration.ofMillis(Cadence.ROUND_MILLIS);
 
-    /** Returns false in a program, and in a task whose history may have the calls that the releases made. */
+    /** Returns false in a program, and in a task whose history has the direct calls. */
     public boolean areRecorded() {
         return Recorded.mayChangeCalls();
     }

@@ -1,7 +1,6 @@
 package io.akkord.stream.internal.source;
 
 import io.akkord.api.Operation3;
-import io.akkord.stream.internal.AddedValues;
 import io.akkord.stream.internal.time.Position;
 import io.akkord.stream.internal.time.Watermark;
 import java.util.Collections;
@@ -19,14 +18,8 @@ import java.util.stream.Stream;
  * @param groups the ids of the sources that share a watermark
  * @param byClock the ids of the sources whose records have the time at which they are read
  * @param maxLagMillis is negative if the watermarks of other sources do not follow the clock
- * @param reportsSilence is empty in a round of release 0.3, whose batches must keep their results
  */
-public record Watermarks(
-        List<List<Integer>> groups,
-        List<Integer> byClock,
-        long idleMillis,
-        long maxLagMillis,
-        Optional<Boolean> reportsSilence)
+public record Watermarks(List<List<Integer>> groups, List<Integer> byClock, long idleMillis, long maxLagMillis)
         implements Operation3<Offsets, BatchPlan, List<Intake>, Intake> {
 
     @Override
@@ -87,12 +80,7 @@ public record Watermarks(
         boolean stops = plan.ending() == BatchPlan.Ending.STOP
                 && group.stream().noneMatch(source -> offsets.source(source).isPending());
         boolean isIdle = (slowest.isEmpty() || stops) && isQuiet(offsets, group, plan);
-        return new Watermark(
-                reached.time(),
-                reached.rank(),
-                isIdle,
-                latest,
-                AddedValues.unlessFalse(reportsSilence.isPresent() && isIdle && slowest.isEmpty()));
+        return new Watermark(reached.time(), reached.rank(), isIdle, latest, isIdle && slowest.isEmpty());
     }
 
     /** Records that wait for the watermark are only released early when no record has come for as long as they may be out of order. */

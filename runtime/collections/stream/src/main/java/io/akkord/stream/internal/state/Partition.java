@@ -1,6 +1,5 @@
 package io.akkord.stream.internal.state;
 
-import io.akkord.stream.internal.AddedValues;
 import io.akkord.stream.internal.store.StateVersion;
 import io.akkord.stream.internal.time.Watermark;
 import java.util.Optional;
@@ -10,27 +9,14 @@ import java.util.Optional;
  *
  * @param firstTimer no timer is earlier. It is {@link Watermark#END} if there is none
  * @param firstBuffered the same for the records that wait for the watermark
- * @param buffered the number of these records. It is too low until those that release 0.3 has buffered are gone
+ * @param held the number of these records, as far as they were counted
  * @param firstClockTimer no processing-time timer is earlier
  */
 public record Partition(
-        StateVersion version,
-        long firstTimer,
-        long firstBuffered,
-        Optional<Long> buffered,
-        Optional<Long> firstClockTimer) {
+        StateVersion version, long firstTimer, long firstBuffered, long held, Optional<Long> firstClockTimer) {
 
     public static final Partition EMPTY =
             new Partition(StateVersion.EMPTY, Watermark.END, Watermark.END, 0, Optional.empty());
-
-    public Partition(
-            StateVersion version, long firstTimer, long firstBuffered, long held, Optional<Long> firstClockTimer) {
-        this(version, firstTimer, firstBuffered, AddedValues.unlessZero(held), firstClockTimer);
-    }
-
-    public long held() {
-        return buffered.orElse(0L);
-    }
 
     /** There is work once the watermark has passed this time. */
     public long due() {

@@ -64,8 +64,8 @@ final class DropCounter {
         note(record);
     }
 
-    private String skipAdvice(Origin origin) {
-        return routing.hasOutbox() ? SkipIds.advice("only this record", origin.skipId()) : "";
+    private static String skipAdvice(Origin origin) {
+        return SkipIds.advice("only this record", origin.skipId());
     }
 
     void lost(String description) {

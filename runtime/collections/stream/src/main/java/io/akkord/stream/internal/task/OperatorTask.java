@@ -203,10 +203,5 @@ public record OperatorTask(
         public long clockMillis() {
             return clockMillis;
         }
-
-        @Override
-        public boolean hasOutbox() {
-            return routing.hasOutbox();
-        }
     }
 }

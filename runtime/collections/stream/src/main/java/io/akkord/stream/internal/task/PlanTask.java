@@ -40,7 +40,7 @@ public record PlanTask(
         BatchPlan.Ending ending,
         boolean acceptsLosses,
         List<String> tables,
-        RestoreCheck restoreCheck)
+        Numbering numbering)
         implements Operation4<Integer, Offsets, Receipt, List<Map<?, ?>>, BatchPlan> {
 
     private static final long MAX_POLL_MILLIS = 1_000;
@@ -59,9 +59,18 @@ public record PlanTask(
      */
     public record Timing(long everyMillis, long outOfOrderMillis, long startMillis, long waitMillis) {}
 
+    /** Compares the number of a batch with what the sinks have. */
+    public interface Numbering {
+        /** The start of each sink's series. */
+        String series();
+
+        /** Returns the plan with its final number. */
+        BatchPlan checked(BatchPlan plan) throws Exception;
+    }
+
     @Override
     public BatchPlan apply(Integer step, Offsets offsets, Receipt receipt, List<Map<?, ?>> loaded) throws Exception {
-        String stream = ConnectorPoints.streamOf(restoreCheck.series());
+        String stream = ConnectorPoints.streamOf(numbering.series());
         if (step == 0 && timing.waitMillis() == 0) {
             // A program that has just been started may have other sources, sinks and settings files.
             Clients.release(stream);
@@ -85,7 +94,7 @@ public record PlanTask(
             return plan;
         }
         if (loaded.size() == tables.size()) {
-            return restoreCheck.checked(plan);
+            return numbering.checked(plan);
         }
         boolean canLoad = LookupTables.missing(
                         RuntimeSession.of(Session.current()).unrecorded(), tables)

@@ -2,13 +2,11 @@ package io.akkord.stream.internal.task;
 
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.StatefulSink;
-import io.akkord.stream.internal.AddedValues;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.source.Intake;
 import io.akkord.stream.internal.time.Watermark;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -32,13 +30,10 @@ public record Receipt(
         STOPPED,
         ENDED,
 
-        /**
-         * A sink is behind, and the outbox knows the phase of the batches. A program of release 0.3 cannot decode this constant,
-         * so it fails to take the stream over instead of dropping the outbox.
-         */
+        /** A sink is behind, and the outbox knows the phase of the batches. */
         UNDELIVERED,
 
-        /** The stream runs, and the dead letters of rejected records wait for the end of the round. It is unknown to 0.3 too. */
+        /** The stream runs, and the dead letters of rejected records wait for the end of the round. */
         REJECTED;
 
         public boolean isOver() {
@@ -68,21 +63,14 @@ public record Receipt(
     public record SinkState(String name, BatchId next, StatefulSink.State state) {}
 
     /** There is work when the watermarks of all these sources have passed the time, or when the clock has reached it. */
-    public record Alarm(List<Integer> sources, long time, Optional<Boolean> byClock) {
-        public Alarm(List<Integer> sources, long time, boolean isByClock) {
-            this(sources, time, AddedValues.unlessFalse(isByClock));
-        }
-
-        public boolean isByClock() {
-            return byClock.isPresent();
-        }
+    public record Alarm(List<Integer> sources, long time, boolean isByClock) {
 
         public Alarm(List<Integer> sources, long time) {
             this(sources, time, false);
         }
 
         boolean isDue(Intake expected, long nowMillis) {
-            return isByClock()
+            return isByClock
                     ? time <= nowMillis
                     : sources.stream()
                             .allMatch(source -> expected.watermark(source).time() > time);

@@ -10,7 +10,6 @@ import io.akkord.stream.internal.source.BatchPlan;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Finds sinks that are ahead of the journal, as they are after a restore. No sink can have a batch that is only now being planned.
@@ -19,20 +18,20 @@ import java.util.Optional;
  * @param series the start of each sink's series, which the name of its output completes
  * @param outputs those whose numbers follow the numbers of the batches
  * @param acceptsDuplicates whether the stream continues after the last batch of such a sink
- * @param outboxSinks the number of all outputs, or empty in a round without an outbox. With one, the delivery to each sink repeats
- *     the check, so a sink that is away need not be waited for
+ * @param sinks the number of all outputs. The delivery to each sink repeats the check, so a sink that is away need not be waited for
  */
-public record RestoreCheck(
-        String series, List<Job.Output> outputs, boolean acceptsDuplicates, Optional<Integer> outboxSinks) {
+public record RestoreCheck(String series, List<Job.Output> outputs, boolean acceptsDuplicates, int sinks)
+        implements PlanTask.Numbering {
 
     /** Batches are further apart than this, so numbers that are taken from the clock exceed all earlier ones. */
     private static final int MILLIS_PER_NUMBER = 10;
 
-    /** Returns the plan with its final number. The sinks are asked unless this worker has just planned the batch before it. */
-    BatchPlan checked(BatchPlan plan) throws Exception {
+    /** The sinks are asked unless this worker has just planned the batch before it. */
+    @Override
+    public BatchPlan checked(BatchPlan plan) throws Exception {
         JournalPositions planned = WorkerEnvironment.current().shared(JournalPositions.class, JournalPositions::new);
         BatchPlan checked = planned.remove(series, plan.number() - 1) ? plan : afterRestart(plan);
-        if (outboxSinks.isPresent() && acceptsDuplicates) {
+        if (acceptsDuplicates) {
             checked = checked.withNumber(unused(checked));
         }
         planned.put(series, checked.number());
@@ -47,18 +46,15 @@ public record RestoreCheck(
                 number = Math.max(number, firstUnwritten(output, plan.number()));
                 asked++;
             } catch (IOException e) {
-                if (outboxSinks.isEmpty() || Outages.isInterruption(e)) {
+                if (Outages.isInterruption(e)) {
                     throw StreamLog.outage("its sink", e);
                 }
             }
         }
         BatchPlan checked = plan.withNumber(number);
-        if (outboxSinks.isEmpty()) {
-            return checked;
-        }
 
         // The other sinks get the batch before the one that was not asked can show a restore.
-        boolean isUncertain = outboxSinks.get() > 1 && asked < outboxSinks.get();
+        boolean isUncertain = sinks > 1 && asked < sinks;
         long expected = acceptsDuplicates ? unused(checked) : number;
         return checked.withNumber(isUncertain ? unused(checked) : number).afterRestart(expected);
     }

@@ -143,14 +143,12 @@ final class Router {
                 for (Object record : made) {
                     if (origin instanceof Origin.Keyed keyed) {
                         partitions.getFirst().add(new Event(position, time, 0, keyed.key(), record));
-                    } else if (routing.hasOutbox()) {
+                    } else {
                         read.addRead(
                                 record,
                                 time,
                                 position.rank(),
                                 ((Origin.Read) origin).raw().offset());
-                    } else {
-                        partitions.getFirst().add(record);
                     }
                 }
             }
@@ -176,12 +174,12 @@ final class Router {
             this.edge = edge;
             this.key = edge.key().get();
             this.value = edge.value().get();
-            KeyedOperator operator = routing.hasOutbox() ? edge.operator().withPanes() : edge.operator();
-            this.sender = operator.sender(
-                    edge.stage(),
-                    event -> partitions
-                            .get(StateKey.partitionOf(event.key(), partitions.size()))
-                            .add(event));
+            this.sender = edge.operator()
+                    .sender(
+                            edge.stage(),
+                            event -> partitions
+                                    .get(StateKey.partitionOf(event.key(), partitions.size()))
+                                    .add(event));
         }
 
         @Override

@@ -3,15 +3,13 @@ package io.akkord.stream.internal.task;
 import io.akkord.stream.internal.job.Edge;
 import io.akkord.stream.internal.source.Intake;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Where the records of a stage go.
  *
  * @param tables the names of the stream's lookup tables
  * @param since sinks get nothing before this time, to which the stream was rewound
- * @param outbox is empty in a round of release 0.3, whose records for sinks lose their times and origins
- * @param skipped the identifiers of the records that an operator has skipped
+ * @param skipIds the identifiers of the records that an operator has skipped
  */
 public record Routing(
         List<Edge> edges,
@@ -20,12 +18,7 @@ public record Routing(
         boolean skipsPoison,
         boolean keepsDropped,
         long since,
-        Optional<Boolean> outbox,
-        Optional<List<String>> skipped) {
-
-    boolean hasOutbox() {
-        return outbox.isPresent();
-    }
+        List<String> skipIds) {
 
     /** The part of a stage's result that holds its {@link Dropped}. */
     public static final int DROPPED = 0;
@@ -36,10 +29,6 @@ public record Routing(
     /** The part that holds the records of an edge for a partition. A sink has only partition 0. */
     public int part(int edge, int partition) {
         return 2 + edges.subList(0, edge).stream().mapToInt(this::width).sum() + partition;
-    }
-
-    List<String> skipIds() {
-        return skipped.orElse(List.of());
     }
 
     int width(Edge edge) {

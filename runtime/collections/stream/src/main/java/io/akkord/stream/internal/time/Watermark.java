@@ -8,9 +8,9 @@ import java.util.Optional;
  *
  * @param isIdle whether no split is expected to bring records soon
  * @param latest the highest event time that has been read
- * @param silence is present if it is idle because all splits have timed out, and not because the stream stops
+ * @param isSilent whether it is idle because all splits have timed out, and not because the stream stops
  */
-public record Watermark(long time, int rank, boolean isIdle, long latest, Optional<Boolean> silence) {
+public record Watermark(long time, int rank, boolean isIdle, long latest, boolean isSilent) {
 
     /** Stands for a time that is not known yet. Durations can be subtracted from it without an overflow. */
     public static final long NO_TIME = Long.MIN_VALUE / 2;
@@ -21,11 +21,7 @@ public record Watermark(long time, int rank, boolean isIdle, long latest, Option
     public static final Watermark NONE = before(NO_TIME);
 
     public Watermark(long time, int rank, boolean isIdle, long latest) {
-        this(time, rank, isIdle, latest, Optional.empty());
-    }
-
-    public boolean isSilent() {
-        return silence.isPresent();
+        this(time, rank, isIdle, latest, false);
     }
 
     /** The watermark that has passed all earlier times, and nothing of this one. */
@@ -51,7 +47,7 @@ public record Watermark(long time, int rank, boolean isIdle, long latest, Option
 
     /** Raises only the time and the rank. */
     public Watermark atLeast(Watermark floor) {
-        return reaches(floor.time, floor.rank) ? this : new Watermark(floor.time, floor.rank, isIdle, latest, silence);
+        return reaches(floor.time, floor.rank) ? this : new Watermark(floor.time, floor.rank, isIdle, latest, isSilent);
     }
 
     private Watermark merged(Watermark chosen, Watermark other) {
@@ -60,7 +56,7 @@ public record Watermark(long time, int rank, boolean isIdle, long latest, Option
                 chosen.rank,
                 isIdle && other.isIdle,
                 Math.max(latest, other.latest),
-                other.isSilent() ? silence : Optional.empty());
+                isSilent && other.isSilent);
     }
 
     public Optional<Instant> instant() {

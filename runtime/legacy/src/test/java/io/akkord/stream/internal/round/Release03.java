@@ -6,6 +6,10 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.StreamFigures;
 import io.akkord.api.internal.stream.StreamDetails;
+import io.akkord.legacy.stream.BlockingRestoreCheck;
+import io.akkord.legacy.stream.Delivery;
+import io.akkord.legacy.stream.DirectRounds;
+import io.akkord.legacy.stream.WriteTask;
 import io.akkord.stream.internal.job.Edge;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.job.Layout;
@@ -17,15 +21,15 @@ import io.akkord.stream.internal.source.Intake;
 import io.akkord.stream.internal.source.Offsets;
 import io.akkord.stream.internal.source.Watermarks;
 import io.akkord.stream.internal.task.Commit;
-import io.akkord.stream.internal.task.Delivery;
 import io.akkord.stream.internal.task.Dropped;
+import io.akkord.stream.internal.task.Feeds;
 import io.akkord.stream.internal.task.OperatorTask;
+import io.akkord.stream.internal.task.Outputs;
 import io.akkord.stream.internal.task.PlanTask;
 import io.akkord.stream.internal.task.ReadTask;
 import io.akkord.stream.internal.task.Receipt;
 import io.akkord.stream.internal.task.RestoreCheck;
 import io.akkord.stream.internal.task.Routing;
-import io.akkord.stream.internal.task.WriteTask;
 import io.akkord.stream.internal.time.Event;
 import io.akkord.stream.internal.time.Watermark;
 import java.time.Duration;
@@ -77,19 +81,18 @@ public final class Release03 {
                 job.sourceGroups().stream().map(layout::ids).toList(),
                 List.of(),
                 rules.idleMillis(),
-                job.settings().maxLagMillis(),
-                Optional.empty());
+                job.settings().maxLagMillis());
         Map<Integer, List<Integer>> sources = new TreeMap<>();
         operators.forEach(stage -> sources.put(layout.id(stage), layout.ids(job.sourcesOf(job.inputsOf(stage)))));
         WriteTask write = new WriteTask(
                 stream,
                 start.life().mark(),
-                List.of(new WriteTask.Target(job.outputs().getFirst(), layout.ids(job.sourcesOf(feeds)))),
+                List.of(new Outputs.Target(job.outputs().getFirst(), layout.ids(job.sourcesOf(feeds)))),
                 sources);
         Delivery.Gather gather = new Delivery.Gather(
                 1,
                 feeds.stream()
-                        .map(link -> new Delivery.Feed(0, readers.contains(link.stage()), false))
+                        .map(link -> new Feeds.Feed(0, readers.contains(link.stage()), false))
                         .toList());
         BatchPlan.Ending bounded = job.settings().availableNow() ? BatchPlan.Ending.STOP : BatchPlan.Ending.NONE;
         Cadence cadence = new Cadence(10, Cadence.ROUND_MILLIS);
@@ -104,11 +107,11 @@ public final class Release03 {
                 rules.ends() ? BatchPlan.Ending.DRAIN : bounded,
                 false,
                 List.of(),
-                new RestoreCheck(write.series(), job.allOutputs(), false, Optional.empty()));
+                new BlockingRestoreCheck(new RestoreCheck(write.outputs().series(), job.allOutputs(), false, 1)));
 
         Task<Offsets> offsets = BatchTasks.recorded(
                         Task.literal(new Recovery(start, origin, Optional.empty())), RoundKeys.ORIGIN)
-                .map(Recovery::offsetsOf);
+                .map(DirectRounds::offsetsOf);
         Task<Commit> commit = Task.literal(Commit.of(start.state()));
         Task<Receipt> receipt = Task.literal(start.receipt());
         Task<Receipt> earlier = receipt;
@@ -134,9 +137,10 @@ public final class Release03 {
                     Task.combine(write, plan, intake, commit, delivery, receipt).effect(), RoundKeys.WRITE + step);
         }
         return closed(
-                new RoundEnd(stream, 1, cadence, RoundStart.of(start, origin), 0, Optional.empty()),
+                new RoundEnd(stream, 1, cadence, RoundStart.of(start, origin), 0, 0),
                 BatchTasks.recorded(
-                        Task.combine(Checkpoint::after, Task.literal(start), commit, receipt), RoundKeys.CHECKPOINT),
+                        Task.combine(DirectRounds::checkpoint, Task.literal(start), commit, receipt),
+                        RoundKeys.CHECKPOINT),
                 BatchTasks.recorded(offsets, RoundKeys.OFFSETS));
     }
 
@@ -148,10 +152,7 @@ public final class Release03 {
                 StreamFigures.OUTPUT,
                         Task.combine(new RoundFigures(0, end.start().millis()), checkpoint, offsets),
                 StreamDetails.OUTPUT,
-                        Task.combine(
-                                        new RoundFigures.Details(List.of(), Optional.empty(), Optional.empty()),
-                                        checkpoint,
-                                        offsets)
+                        Task.combine(new RoundFigures.Details(List.of(), Optional.empty(), 0), checkpoint, offsets)
                                 .impure(),
                 RoundKeys.NEXT,
                         Task.combine(end, program, checkpoint, offsets, Task.after(Duration.ofMillis(1)))
@@ -203,8 +204,7 @@ public final class Release03 {
                 rules.skipsPoison(),
                 false,
                 start.life().since(),
-                Optional.empty(),
-                Optional.empty());
+                List.of());
     }
 
     private void add(int stage, IntFunction<Task<Parts<Object>>> ofPartition) {
