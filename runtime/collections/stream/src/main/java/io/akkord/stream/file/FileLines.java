@@ -2,11 +2,11 @@ package io.akkord.stream.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.akkord.api.internal.EncodedText;
 import io.akkord.formats.text.BinaryFormat;
 import io.akkord.formats.text.LineEnds;
 import io.akkord.formats.text.LineScanner;
 import io.akkord.formats.text.TextEncoding;
+import io.akkord.formats.text.UnreadableText;
 import io.akkord.storage.Storage;
 import io.akkord.storage.internal.store.BlockStream;
 import io.akkord.stream.connect.Range;
@@ -17,27 +17,33 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The lines in a range of one file of a {@link Folder}. After a byte order mark, UTF-16 and UTF-32 become UTF-8 at once. Other bytes stay as they are, because a
- * user's decoder may know their encoding; the decoders of text and JSON call {@link #requireText} first. For one thread.
+ * The lines in a range of one file of a {@link Folder}. UTF-16 and UTF-32 become UTF-8 at once. Other bytes stay as they are, because a
+ * user's decoder may know their encoding; the decoders of text and JSON call {@link #toUtf8} first. For one thread.
  */
 final class FileLines {
 
-    private static final String ADVICE = "; save the file as UTF-8, or read it with a decoder of your own";
+    private static final String ADVICE = "; name the encoding with Folder.withEncoding, or save the file as UTF-8";
     private static final int MAX_LINE_BYTES = 1 << 30;
 
+    private final LogFile file;
+    private final byte[] head;
     private final TextEncoding unicode;
-    private final Optional<String> refusal;
+    private final Optional<BinaryFormat> binary;
+    private @Nullable TextEncoding encoding;
 
-    private FileLines(String name, byte[] head) {
-
-        this.unicode = TextEncoding.ofMark(head);
-        this.refusal = BinaryFormat.of(head).map(format -> name + " is not text but " + format.description());
+    private FileLines(LogFile file, byte[] head) {
+        this.file = file;
+        this.head = head;
+        this.unicode = file.codeUnits(head);
+        this.binary = BinaryFormat.of(head);
     }
 
     static void read(Folder folder, Range range, Source.Receiver each) throws Exception {
@@ -51,12 +57,7 @@ final class FileLines {
                     long start = memo.content().start();
                     // Bytes that were appended after the batch had been planned must not change how it is decoded.
                     byte[] head = file.read(start, Math.min(start + TextEncoding.HEAD_BYTES, range.end()));
-                    if (EncodedText.isUnmarkedUtf16(head)) {
-                        throw new StreamException(
-                                file.url() + " has zeros in its first line, as UTF-16 without a byte order mark does;"
-                                        + " save the file as UTF-8, or leave it out with matching()");
-                    }
-                    new FileLines(file.url(), head).split(file, start, range, each);
+                    new FileLines(file, head).split(start, range, each);
                 } finally {
                     requireInPlace(folder, file, memo);
                 }
@@ -68,7 +69,7 @@ final class FileLines {
     }
 
     private static Optional<LogFile> locate(Folder folder, Memo memo) throws IOException {
-        Optional<LogFile> named = LogFile.find(folder.path(), memo.name());
+        Optional<LogFile> named = LogFile.find(folder.path(), memo.name()).map(file -> file.in(folder.charset()));
         if (named.isPresent() && memo.isFoundIn(named.get())) {
             return named;
         }
@@ -76,6 +77,7 @@ final class FileLines {
             return Optional.empty();
         }
         List<LogFile> files = new ArrayList<>(new FolderListing(folder.path(), folder.glob(), true, List.of()).files());
+        files.replaceAll(file -> file.in(folder.charset()));
         files.sort(Comparator.comparing((LogFile file) ->
                         !file.stamp().inode().equals(memo.stamp().inode()))
                 .thenComparing(LogFile::modified, Comparator.reverseOrder()));
@@ -91,7 +93,9 @@ final class FileLines {
     static void requireInPlace(Folder folder, LogFile file, Memo memo) throws IOException {
         LogFile now = file.isRemote()
                 ? file
-                : LogFile.find(folder.path(), file.name()).orElse(null);
+                : LogFile.find(folder.path(), file.name())
+                        .map(found -> found.in(file.charset()))
+                        .orElse(null);
         if (now == null
                 || !now.stamp().inode().equals(file.stamp().inode())
                 || !(now.stamp().equals(file.stamp()) || memo.isFoundIn(now))) {
@@ -99,10 +103,13 @@ final class FileLines {
         }
     }
 
-    private void split(LogFile file, long textStart, Range range, Source.Receiver each) throws Exception {
+    private void split(long textStart, Range range, Source.Receiver each) throws Exception {
+        if (!unicode.isUtf8() && unicode.markBytes() == 0) {
+            requireNamed();
+        }
         LineEnds ends = LineEnds.of(unicode);
         long start = Math.min(range.to(), Math.max(ends.aligned(range.from()), textStart + unicode.markBytes()));
-        UnaryOperator<byte[]> toUtf8 = this::requireText;
+        UnaryOperator<byte[]> toUtf8 = this::toUtf8;
         try (InputStream in = file.open(start, range.to())) {
             LineScanner lines = new LineScanner(exactly(range.to() - start, in), ends, MAX_LINE_BYTES);
             for (long offset = Math.max(range.from(), textStart); lines.next(); offset = start + lines.offset()) {
@@ -125,19 +132,51 @@ final class FileLines {
         }
     }
 
-    /** @throws IllegalArgumentException if the file is not text, or the line is not UTF-8 */
-    private byte[] requireText(byte[] line) {
-        if (refusal.isPresent()) {
-            throw new IllegalArgumentException(refusal.get());
+    /** Zeros only show where the lines end, and are no reason to decode them. */
+    private void requireNamed() {
+        try {
+            if (!encoding().equals(unicode)) {
+                throw new StreamException(
+                        file.url() + " is not " + encoding().charset()
+                                + ", because it has zeros in its first line, as UTF-16"
+                                + " without a byte order mark does; leave it out with matching(), and give it a source of its own");
+            }
+        } catch (UnreadableText e) {
+            throw new StreamException(e.describe(file.url(), ADVICE), e);
+        }
+    }
+
+    /**
+     * @throws IllegalArgumentException if the file is not text, or the line is damaged
+     * @throws StreamException if the file is in an encoding that is not named, so that its lines are not skipped as poison
+     */
+    private byte[] toUtf8(byte[] line) {
+        if (binary.isPresent()) {
+            throw new IllegalArgumentException(
+                    file.url() + " is not text but " + binary.get().description());
+        }
+        if (!unicode.isUtf8() || (file.charset().isEmpty() && isUtf8(line))) {
+            return line;
         }
         try {
-            if (unicode.isUtf8()) {
-                unicode.decode(line, 0, line.length);
-            }
-            return line;
+            return encoding().decode(line, 0, line.length).getBytes(UTF_8);
+        } catch (UnreadableText e) {
+            throw new StreamException(e.describe(file.url(), ADVICE + ". If it is only damaged, name UTF-8"), e);
         } catch (CharConversionException e) {
             throw new IllegalArgumentException(e.getMessage() + ADVICE, e);
         }
+    }
+
+    private TextEncoding encoding() throws UnreadableText {
+        if (encoding == null) {
+            encoding = TextEncoding.of(head, file.charset());
+        }
+        return encoding;
+    }
+
+    private static boolean isUtf8(byte[] line) {
+        String text = new String(line, UTF_8);
+        return text.indexOf('\ufffd') < 0 || Arrays.equals(text.getBytes(UTF_8), line);
     }
 
     private static boolean isBlank(byte[] line) {

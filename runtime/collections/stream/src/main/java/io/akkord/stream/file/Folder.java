@@ -8,8 +8,10 @@ import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.internal.source.UntimedSurvey;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Reads the lines of the files in a directory and its subdirectories as a stream source, starting with the oldest
@@ -23,8 +25,9 @@ import java.util.Map;
  * @param path a directory that all workers share, or the URL of a directory in a bucket
  * @param glob the pattern that selects files, as described for {@link #matching}
  * @param batchBytes the approximate maximum number of bytes per batch, across all files
+ * @param encoding the name of the charset of files without a byte order mark, as described for {@link #withEncoding}
  */
-public record Folder(String path, String glob, long batchBytes) implements Source {
+public record Folder(String path, String glob, long batchBytes, Optional<String> encoding) implements Source {
 
     private static final long BATCH_BYTES = 8 << 20;
     private static final long WHOLE_BATCH_BYTES = 32 << 20;
@@ -52,7 +55,7 @@ public record Folder(String path, String glob, long batchBytes) implements Sourc
      * @throws IllegalArgumentException if the path is the URL of a web server, which cannot be listed
      */
     public static Folder of(String path) {
-        return new Folder(Storage.absolute(path), "*", BATCH_BYTES);
+        return new Folder(Storage.absolute(path), "*", BATCH_BYTES, Optional.empty());
     }
 
     /**
@@ -63,7 +66,7 @@ public record Folder(String path, String glob, long batchBytes) implements Sourc
      * @param names a glob such as {@code app.log*}, which replaces the previous glob; the default is {@code *}
      */
     public Folder matching(String names) {
-        return new Folder(path, names, batchBytes);
+        return new Folder(path, names, batchBytes, encoding);
     }
 
     /**
@@ -73,7 +76,27 @@ public record Folder(String path, String glob, long batchBytes) implements Sourc
      * @throws IllegalArgumentException if the size is not positive
      */
     public Folder withBatchBytes(long bytes) {
-        return new Folder(path, glob, bytes);
+        return new Folder(path, glob, bytes, encoding);
+    }
+
+    /**
+     * Returns a copy that decodes the files without a byte order mark in a charset. A line that is not valid in it is a
+     * poison record. Without this option, such files must be UTF-8, and one that is in another encoding fails the stream.
+     * A deployment can set or change the encoding, and keeps the offsets and the state.
+     *
+     * <p>The encoding applies to {@code Streams.text} and {@code Streams.json}. Your own decoder receives the stored bytes,
+     * except that lines in UTF-16 or UTF-32 are converted to UTF-8.
+     *
+     * @param charset one whose line ends are those of ASCII, or UTF-16 or UTF-32 with a byte order, such as {@code UTF_16LE}
+     * @throws IllegalArgumentException if it is another charset
+     */
+    public Folder withEncoding(Charset charset) {
+        LogFile.requireLineEnds(charset);
+        return new Folder(path, glob, batchBytes, Optional.of(charset.name()));
+    }
+
+    Optional<Charset> charset() {
+        return encoding.map(Charset::forName);
     }
 
     /**
@@ -112,5 +135,11 @@ public record Folder(String path, String glob, long batchBytes) implements Sourc
         if (range.from() < range.to()) {
             FileLines.read(this, range, each);
         }
+    }
+
+    /** Returns the settings by which a stream tells apart its sources of one directory. The encoding is not among them. */
+    @Override
+    public String toString() {
+        return "Folder[path=" + path + ", glob=" + glob + ", batchBytes=" + batchBytes + "]";
     }
 }

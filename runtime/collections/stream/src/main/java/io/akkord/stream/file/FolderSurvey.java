@@ -12,6 +12,7 @@ import io.akkord.stream.internal.source.SourceUse;
 import io.akkord.stream.internal.source.UntimedSurvey;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -76,15 +77,20 @@ final class FolderSurvey {
         }
     }
 
+    private List<LogFile> files() throws IOException {
+        Optional<Charset> charset = folder.charset();
+        return listing.files().stream().map(file -> file.in(charset)).toList();
+    }
+
     List<Range> ranges() throws IOException {
-        List<LogFile> files = listing.files();
+        List<LogFile> files = files();
         Tracking tracking = track(files);
         // A listing can miss a file during a rotation, so a file is only gone once the names stay the same.
         for (int look = 1; look < MOST_LOOKS && !tracking.vanished().isEmpty(); look++) {
             Set<String> before = names(files);
-            files = listing.files();
+            files = files();
             tracking = track(files);
-            if (before.equals(names(files)) && before.equals(names(listing.files()))) {
+            if (before.equals(names(files)) && before.equals(names(files()))) {
                 break;
             }
         }

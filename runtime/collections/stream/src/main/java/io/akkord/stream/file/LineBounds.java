@@ -3,7 +3,6 @@ package io.akkord.stream.file;
 import static io.akkord.stream.file.LogFile.BLOCK;
 
 import io.akkord.formats.text.LineEnds;
-import io.akkord.formats.text.TextEncoding;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +25,7 @@ final class LineBounds {
     LineBounds(LogFile file, long start) throws IOException {
         this.file = file;
         this.start = start;
-        this.ends = LineEnds.of(TextEncoding.ofMark(
+        this.ends = LineEnds.of(file.codeUnits(
                 start == 0 ? file.head() : file.read(start, Math.min(file.length(), start + LogFile.HEAD_BYTES))));
     }
 

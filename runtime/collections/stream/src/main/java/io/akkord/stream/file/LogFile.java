@@ -1,8 +1,15 @@
 package io.akkord.stream.file;
 
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_32BE;
+import static java.nio.charset.StandardCharsets.UTF_32LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.akkord.api.internal.EncodedText;
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.formats.text.BinaryFormat;
+import io.akkord.formats.text.TextEncoding;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -14,6 +21,7 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.Charset;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -23,6 +31,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A file of lines as it was listed. Offsets refer to its content after decompression. For one thread. */
@@ -30,6 +39,8 @@ final class LogFile {
 
     static final int HEAD_BYTES = 1024;
     static final int BLOCK = 64 * 1024;
+
+    private static final Set<Charset> WIDE = Set.of(UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE);
 
     /**
      * What a listing tells about a file.
@@ -43,6 +54,7 @@ final class LogFile {
     private final String url;
     private final Stamp stamp;
     private final Instant modified;
+    private final Optional<Charset> charset;
     private byte @Nullable [] storedHead;
     private byte @Nullable [] head;
     private @Nullable Compression compression;
@@ -50,6 +62,11 @@ final class LogFile {
     private long length = -1;
 
     private LogFile(String name, String url, Stamp stamp, Instant modified) {
+        this(name, url, stamp, modified, Optional.empty());
+    }
+
+    private LogFile(String name, String url, Stamp stamp, Instant modified, Optional<Charset> charset) {
+        this.charset = charset;
         this.name = name;
         this.url = url;
         this.stamp = stamp;
@@ -83,6 +100,42 @@ final class LogFile {
         } catch (NoSuchFileException gone) {
             return Optional.empty();
         }
+    }
+
+    static void requireLineEnds(Charset charset) {
+        if (!WIDE.contains(charset)
+                && !(charset.canEncode() && Arrays.equals("\r\n".getBytes(charset), "\r\n".getBytes(UTF_8)))) {
+            throw new IllegalArgumentException("lines cannot be found in " + charset
+                    + "; give a charset that extends ASCII, or one of UTF-16LE, UTF-16BE, UTF-32LE and UTF-32BE");
+        }
+    }
+
+    /** Returns this file with the encoding of its source. */
+    LogFile in(Optional<Charset> given) {
+        return new LogFile(name, url, stamp, modified, given);
+    }
+
+    Optional<Charset> charset() {
+        return charset;
+    }
+
+    /**
+     * Returns the form of Unicode in which line ends are searched, where UTF-8 stands for all that extend ASCII. Zeros count even if
+     * no encoding is given, so that a file has the same lines before and after its source gets one.
+     *
+     * @param text the first bytes after any hole
+     */
+    TextEncoding codeUnits(byte[] text) {
+        TextEncoding marked = TextEncoding.ofMark(text);
+        return marked.markBytes() > 0
+                ? marked
+                : new TextEncoding(
+                        charset.filter(WIDE::contains)
+                                .orElse(
+                                        !EncodedText.isUnmarkedUtf16(text)
+                                                ? UTF_8
+                                                : text[0] == 0 ? UTF_16BE : UTF_16LE),
+                        0);
     }
 
     /** The path within the source's folder. */
@@ -212,6 +265,6 @@ final class LogFile {
             zeros = Math.min(zeros + first, length());
         }
         // Text in UTF-16 or UTF-32 may begin with up to three zeros.
-        return zeros < 4 && (EncodedText.marked(head()).isPresent() || EncodedText.isUnmarkedUtf16(head())) ? 0 : zeros;
+        return zeros < 4 && !codeUnits(head()).isUtf8() ? 0 : zeros;
     }
 }
