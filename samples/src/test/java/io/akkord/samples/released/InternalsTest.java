@@ -37,9 +37,8 @@ class InternalsTest {
     void noSignatureOfTheApiNamesAnInternalType() {
         assertThat(names(PublicSurface.openMembers().filter(member -> !PublicSurface.namesOnlyApi(member))))
                 .as("make the member package-private, and reach it as Access describes")
-                .isSubsetOf(
-                        // Stored graphs fix the components of these records, whose constructors and accessors must be
-                        // public.
+                .containsExactlyInAnyOrder(
+                        // These records hold internal parts, and a record cannot hide its constructor or accessors.
                         "Boosting.new",
                         "Boosting.growth",
                         "Boosting.options",
@@ -58,9 +57,6 @@ class InternalsTest {
                         "TreeModel.new",
                         "TreeModel.objective",
                         "TreeModel.trees",
-                        // The builders of old graphs use these.
-                        "LogisticRegression.model",
-                        "TreeModel.joined",
                         // The tools reach a cluster through this method.
                         "ClusterAccess.admin");
     }
@@ -73,11 +69,7 @@ class InternalsTest {
                         .map(type -> type.getName().replace('.', '/') + ".java")
                         .filter(file -> excuse.matcher(source(file)).find()))
                 .as("make it package-private, and mark an operation @WorkerCallable")
-                // The builders of old graphs use members of these.
-                .isSubsetOf(
-                        "io/akkord/learn/linear/LogisticRegression.java",
-                        "io/akkord/learn/svm/LinearSvm.java",
-                        "io/akkord/learn/tree/TreeModel.java");
+                .isEmpty();
     }
 
     @Test
