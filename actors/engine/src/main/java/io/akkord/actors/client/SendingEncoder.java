@@ -74,6 +74,11 @@ final class SendingEncoder implements ValueEncoder {
     }
 
     @Override
+    public Task<?> asStored(Task<?> task) {
+        return encoder.asStored(task);
+    }
+
+    @Override
     public void requireNoStepCall(Operation operation, OperationSpec spec) {
         encoder.requireNoStepCall(operation, spec);
     }

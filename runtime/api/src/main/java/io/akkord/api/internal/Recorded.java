@@ -28,12 +28,27 @@ public final class Recorded {
     }
 
     /**
-     * Returns whether this thread runs a task in which a collection may make other calls than it did in the releases.
+     * Returns whether this thread runs a workflow that records what its collections read.
      *
-     * @see RuntimeSession#hasReplayableCollections
+     * @see RuntimeSession#recordsCollections
      */
-    public static boolean mayChangeCalls() {
-        return CurrentSession.isBound() && RuntimeSession.of(Session.current()).hasReplayableCollections();
+    public static boolean recordsCollections() {
+        return CurrentSession.isBound() && RuntimeSession.of(Session.current()).recordsCollections();
+    }
+
+    /** Returns whether this thread runs a workflow that does not record its collections, so that they must make no call to do so. */
+    public static boolean cannotRecordCollections() {
+        return CurrentSession.isBound() && !recordsCollections();
+    }
+
+    /**
+     * Returns whether a collection may make the calls of a patch, which a program always may.
+     *
+     * @see Session#patched
+     */
+    public static boolean patched(String name) {
+        return !CurrentSession.isBound()
+                || (recordsCollections() && Session.current().patched(name));
     }
 
     /** See {@link RuntimeSession#mayAdd}. */

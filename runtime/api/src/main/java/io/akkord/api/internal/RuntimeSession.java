@@ -35,7 +35,7 @@ public interface RuntimeSession {
      * Whether this is the session of a task whose graph records what its collections read. The answer
      * is the same in all tries, so a collection can choose its calls by it.
      */
-    default boolean hasReplayableCollections() {
+    default boolean recordsCollections() {
         return false;
     }
 

@@ -2,7 +2,6 @@ package io.akkord.array;
 
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
-import io.akkord.api.internal.WorkerCallable;
 import io.akkord.array.internal.expr.Lowering;
 import io.akkord.array.internal.expr.Node;
 import io.akkord.array.internal.store.ArrayFile;
@@ -142,11 +141,5 @@ public final class ZarrArrays {
                         Task.literal(version),
                         Task.gather(parts))
                 .effect();
-    }
-
-    /** Completes a save by writing the metadata. */
-    @WorkerCallable
-    static String finish(String directory, ZarrMeta meta, int version, List<String> written) {
-        return Zarr.writeMeta(directory, meta, version);
     }
 }

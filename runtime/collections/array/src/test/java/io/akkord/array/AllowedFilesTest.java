@@ -11,7 +11,6 @@ import io.akkord.array.internal.store.NpyShape;
 import io.akkord.array.internal.store.Npz;
 import io.akkord.array.internal.store.Stack;
 import io.akkord.array.internal.store.StagedZarr;
-import io.akkord.array.internal.store.Zarr;
 import io.akkord.array.internal.store.ZarrShape;
 import io.akkord.execution.inline.InlineSession;
 import java.io.IOException;
@@ -32,8 +31,8 @@ class AllowedFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"closed", "open/../closed", "open/link/.."})
     void aWorkerReadsAndWritesOnlyBelowItsFolders(String way) throws IOException {
-        Npy.write(folder + "/closed/a.npy", block);
-        Npy.write(folder + "/open/a.npy", block);
+        NpyFile.write(folder + "/closed/a.npy", block);
+        NpyFile.write(folder + "/open/a.npy", block);
         Files.createSymbolicLink(folder.resolve("open/link"), Files.createDirectory(folder.resolve("closed/inner")));
         Path file = folder.resolve(way + "/a.npy");
         String parent = file.getParent().toString();
@@ -43,8 +42,8 @@ class AllowedFilesTest {
                     () -> Npy.read(file),
                     () -> NpyShape.of(file.toString()),
                     () -> Npz.readAll(file),
-                    () -> Npy.write(file.toString(), block),
-                    () -> Zarr.begin(parent),
+                    () -> NpyFile.write(file.toString(), block),
+                    () -> StagedZarr.beginReplacement(parent),
                     () -> ZarrShape.of(ArrayFile.of(parent)),
                     () -> Stack.writePart(parent, block),
                     () -> NumpyFiles.openStack(parent))) {
@@ -55,11 +54,11 @@ class AllowedFilesTest {
 
     @Test
     void aWorkerWithoutAListReachesNoLocalFile() {
-        Npy.write(folder + "/a.npy", block);
+        NpyFile.write(folder + "/a.npy", block);
         onWorker(List.of(), () -> {
             for (Runnable task : List.<Runnable>of(
                     () -> Npy.read(folder.resolve("a.npy")),
-                    () -> Npy.write(folder + "/b.npy", block),
+                    () -> NpyFile.write(folder + "/b.npy", block),
                     () -> StagedZarr.begin(folder + "/c.zarr"))) {
                 assertThatThrownBy(task::run).hasMessageContaining("akkord.files.allow");
             }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Task;
-import io.akkord.array.internal.store.Npy;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -164,9 +163,9 @@ class SavedOverTest {
 
     @Test
     void aFileThatBecameAnotherArrayIsRefused() {
-        Path file = Path.of(Npy.write(folder.resolve("one.npy").toString(), Block.of(new double[] {1, 2})));
+        Path file = Path.of(NpyFile.write(folder.resolve("one.npy").toString(), Block.of(new double[] {1, 2})));
         Chunked opened = NumpyFiles.open(file).plus(1);
-        Npy.write(file.toString(), Block.of(new long[] {1, 2}));
+        NpyFile.write(file.toString(), Block.of(new long[] {1, 2}));
         assertThatThrownBy(() -> opened.compute(session)).hasStackTraceContaining("array of long of shape (2,) now");
     }
 

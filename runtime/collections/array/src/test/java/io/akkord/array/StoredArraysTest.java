@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.array.internal.store.Npy;
-import io.akkord.array.internal.store.Zarr;
-import io.akkord.array.internal.store.ZarrMeta;
 import io.akkord.execution.inline.InlineSession;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -52,7 +50,7 @@ class StoredArraysTest {
     @Test
     void partsOfANumpyFileAreReadByTheirOwnTasks() {
         Block block = numbers(DType.DOUBLE, -1, 5, 6, 7).compute(session);
-        Path file = Path.of(Npy.write(directory.resolve("one.npy").toString(), block));
+        Path file = Path.of(NpyFile.write(directory.resolve("one.npy").toString(), block));
         assertThat(NumpyFiles.open(file).compute(session)).isEqualTo(block);
         Chunked cut = NumpyFiles.open(file, Chunks.regular(new long[] {5, 6, 7}, 2, 5, 3));
         assertThat(cut.compute(session)).isEqualTo(block);
@@ -83,7 +81,7 @@ class StoredArraysTest {
     @Test
     void damagedNumpyFilesAreRefusedByName() throws IOException {
         Path file = directory.resolve("cut.npy");
-        Npy.write(file.toString(), Block.of(new double[100]));
+        NpyFile.write(file.toString(), Block.of(new double[100]));
         Files.write(file, java.util.Arrays.copyOf(Files.readAllBytes(file), 300));
         assertThatThrownBy(() -> NumpyFiles.open(file))
                 .hasMessageContaining("cut.npy")
@@ -129,26 +127,6 @@ class StoredArraysTest {
             out.write(values.array());
         }
         assertThat(ZarrArrays.open(directory).compute(session).doubles()).containsExactly(7, 8, 1.5);
-    }
-
-    @Test
-    void tasksOfStoredGraphsStillRun() throws IOException {
-        Files.createFile(directory.resolve(".zarray"));
-        ZarrMeta meta = new ZarrMeta("<i4", new long[] {3}, new int[] {2}, "gzip", 7, ".", "");
-        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(directory.resolve("0")))) {
-            out.write(new byte[] {1, 0, 0, 0, 2, 0, 0, 0});
-        }
-        assertThat(Zarr.read(new Zarr.Chunk(directory.toString(), meta, new int[] {0}, new int[] {2})))
-                .isEqualTo(Block.of(new int[] {1, 2}));
-        assertThat(Zarr.read(new Zarr.Chunk(directory.toString(), meta, new int[] {1}, new int[] {1})))
-                .isEqualTo(Block.of(new int[] {7}));
-        for (int number = 0; number < 4; number++) {
-            Npy.write(directory.resolve(number + ".npy").toString(), Block.of(new int[] {number, 8, 9}));
-        }
-        String last = Npy.writeLast(directory.resolve("1.npy").toString(), Block.of(new int[] {6, 7}));
-        assertThat(directory.resolve("2.npy")).doesNotExist();
-        assertThat(Npy.readRegion(last, new Region(new long[] {1}, new int[] {1}, new long[] {2})))
-                .isEqualTo(Block.of(new int[] {7}));
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Creates {@linkplain Bag bags} from files, collections and tasks. This class is the entry point of the bag API.
@@ -93,7 +94,7 @@ public final class Bags {
      * @see #withPartitionBytes
      */
     public Bag<String> lines(String pattern) {
-        return read(pattern, TextLines.DETECTED);
+        return read(pattern, new TextLines(Optional.empty()));
     }
 
     /**
@@ -104,7 +105,7 @@ public final class Bags {
      * @param charset the encoding; bytes that cannot be decoded fail the action with the file name and line
      */
     public Bag<String> lines(String pattern, Charset charset) {
-        return read(pattern, TextLines.in(charset));
+        return read(pattern, new TextLines(Optional.of(charset.name())));
     }
 
     /**
@@ -125,7 +126,7 @@ public final class Bags {
      * @param type a record class, or {@code Map.class}
      */
     public <T> Bag<T> jsonLines(String pattern, Class<T> type) {
-        return read(pattern, new JsonLines<>(RecordType.of(type)));
+        return read(pattern, new JsonLines<>(RecordType.of(type), Optional.empty()));
     }
 
     /**
@@ -137,7 +138,7 @@ public final class Bags {
      * @param type a record class, or {@code Map.class}
      */
     public <T> Bag<T> json(String pattern, Class<T> type) {
-        return read(pattern, new JsonDocuments<>(RecordType.of(type)));
+        return read(pattern, new JsonDocuments<>(RecordType.of(type), Optional.empty()));
     }
 
     /**

@@ -101,7 +101,7 @@ public final class Inference {
                 model.kind() == Task.Kind.LITERAL ? model : model.withKey(key).checkpointed();
         Task<Signature> describing = kept.map(Signature::of);
         // In a task, unnamed work joins the task's own graph, from which it could not be read as a result.
-        GraphHandle<Signature> graph = Recorded.mayChangeCalls()
+        GraphHandle<Signature> graph = Recorded.recordsCollections()
                 ? session.submit(Recorded.name("model-"), describing)
                 : session.submit(describing);
         Signature signature = graph.await();

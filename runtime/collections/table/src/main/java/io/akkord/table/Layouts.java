@@ -1,12 +1,10 @@
 package io.akkord.table;
 
 import io.akkord.api.GraphRejectedException;
-import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.plan.Layout;
 import io.akkord.table.internal.plan.exchange.Stages;
 import io.akkord.table.internal.query.Query;
-import io.akkord.table.internal.query.Relation;
 import io.akkord.table.internal.value.Names;
 import java.util.List;
 
@@ -33,9 +31,9 @@ final class Layouts {
         return new Table(table.runner, table.relation.forPartitionedWrite(columns), table.heading);
     }
 
-    /** Plans {@link #forPartitionedWrite}, unless an earlier release has begun this write, and so recorded it without a layout. */
+    /** Plans {@link #forPartitionedWrite}, unless the job has a plan without a layout, or its workflow does not record its collections. */
     static Query planPartitionedWrite(Table table, List<String> columns) {
-        if (columns.isEmpty() || (CurrentSession.isBound() && !Recorded.mayChangeCalls())) {
+        if (columns.isEmpty() || Recorded.cannotRecordCollections()) {
             return table.plan();
         }
         try {
@@ -47,6 +45,6 @@ final class Layouts {
     }
 
     private static Table with(Table table, Layout layout) {
-        return new Table(table.runner, new Relation.EachPartition(layout.sql(), table.relation), table.heading);
+        return new Table(table.runner, table.relation.in(layout), table.heading);
     }
 }

@@ -1,7 +1,6 @@
 package io.akkord.table;
 
 import io.akkord.api.Task;
-import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.Recorded;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -253,9 +252,9 @@ public final class TableWriter {
                         (attempt, output) -> attempt.compute(in(attempt).task(format, output))));
     }
 
-    /** A workflow of an earlier release must repeat the calls of that release. */
+    /** A workflow that does not record its collections cannot make the calls of this check. */
     private void requireCurrentCaches(String url) {
-        if (options.replacesRows() && (!CurrentSession.isBound() || Recorded.mayChangeCalls())) {
+        if (options.replacesRows() && !Recorded.cannotRecordCollections()) {
             Origin.requireCurrent(table.runner, table.relation, url);
         }
     }
@@ -339,7 +338,7 @@ public final class TableWriter {
         Recorded.value("the place of the file " + url, (isNamed ? new SingleFile(url, true) : place)::requireWritable);
         SingleFile file = place.begun();
         requireCurrentCaches(url);
-        if (isNamed || Recorded.mayChangeCalls()) {
+        if (isNamed || Recorded.recordsCollections()) {
             // A replay repeats the calls that compute the rows, but not the writing.
             Computed rows = Job.prepare(
                     table.runner,
@@ -372,7 +371,7 @@ public final class TableWriter {
                                         format,
                                         false,
                                         CsvOutput.Target.STREAM,
-                                        Recorded.mayChangeCalls()
+                                        Recorded.recordsCollections()
                                                 ? KeptPartitions::fetchRecorded
                                                 : KeptPartitions::fetch))
                 .writeTo(content -> content.writeTo(out));

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.api.internal.scratch.Provisions;
-import io.akkord.table.internal.source.ConfiguredSource;
-import io.akkord.table.internal.source.GivenOptions;
+import io.akkord.table.internal.source.FileSource;
 import io.akkord.table.internal.source.TableSource;
 import io.akkord.table.internal.source.sql.FileReferences;
 import java.io.IOException;
@@ -89,14 +88,17 @@ class FileFunctionsTest extends WithTables {
                 new Provisions.Limits(32 << 20, 1, List.of(folder.resolve("sub").toString()));
         try (Provisions worker = new Provisions(folder, limits, bytes -> {})) {
             new WorkerEnvironment(worker).bind().call(() -> {
-                TableSource source = FileReferences.resolve(
-                                "from " + function + "('sub/../' || '*.parquet')", folder.toString(), List.of())
+                TableSource source = FileReferences.resolveUnder(
+                                "from " + function + "('sub/../' || '*.parquet')",
+                                folder.toString(),
+                                List.of(),
+                                List.of(),
+                                List.of())
                         .tables()
                         .get(0)
                         .source();
 
-                assertThatThrownBy(
-                                () -> ((ConfiguredSource.Configurable) source).listWith(GivenOptions.none(), 1 << 20))
+                assertThatThrownBy(() -> ((FileSource) source).listNow(1 << 20))
                         .hasMessageContaining("akkord.files.allow");
                 return null;
             });

@@ -391,7 +391,7 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     }
 
     @Override
-    public boolean hasReplayableCollections() {
+    public boolean recordsCollections() {
         return observations.areOfWholeHistory();
     }
 

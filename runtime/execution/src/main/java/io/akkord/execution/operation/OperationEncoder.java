@@ -4,6 +4,7 @@ import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Declaration;
+import io.akkord.api.internal.OldData;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
@@ -11,6 +12,7 @@ import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.bytecode.ClassFile;
 import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
+import io.akkord.execution.value.OldValues;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.type.Notices;
 import java.lang.invoke.SerializedLambda;
@@ -116,6 +118,13 @@ public final class OperationEncoder implements ValueEncoder {
         return spec.withFingerprint(source.codeFingerprint(() -> classOf(operation, spec.className())
                 .map(type -> Fingerprints.ofCode(type, spec, Fingerprints.Form.PORTABLE))
                 .orElse(spec.fingerprint())));
+    }
+
+    @Override
+    public Task<?> asStored(Task<?> task) {
+        return codec.conventions().storedBy().isEmpty()
+                ? task
+                : OldData.require(OldValues.class, "the graph").asSubmitted(task);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.akkord.execution.value;
 
+import io.akkord.api.Task;
 import io.akkord.core.graph.OperationSpec;
 import java.util.List;
 import java.util.Map;
@@ -40,4 +41,7 @@ public interface OldValues {
 
     /** Returns the operation that does today what this one did in a graph of an earlier release. */
     OperationSpec withStoredMeaning(OperationSpec operation);
+
+    /** Returns a task as the releases have submitted it, which had several operations for some calls with literals. */
+    Task<?> asSubmitted(Task<?> task);
 }

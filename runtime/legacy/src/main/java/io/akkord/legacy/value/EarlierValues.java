@@ -1,6 +1,8 @@
 package io.akkord.legacy.value;
 
+import io.akkord.api.Task;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.OldValues;
 import io.akkord.execution.value.layout.Members;
 import io.akkord.legacy.Release;
@@ -13,14 +15,22 @@ import org.jspecify.annotations.Nullable;
 /** The service through which the codec reads and hashes the values of earlier releases. */
 public final class EarlierValues implements OldValues {
 
-    /** These saves replaced existing data, which today's refuse unless they are told to. */
+    /** These saves replaced existing data, which today's refuse unless they are told to, or could write without staging. */
     private static final Map<String, String> REPLACING = Map.of(
-            "io.akkord.array.store.Stack#writePart", "writeReplacement",
-            "io.akkord.array.store.StagedZarr#begin", "beginReplacement",
-            "io.akkord.image.ImageTasks#saveFile", "replaceFile",
-            "io.akkord.image.ImageTasks#saveRaster", "replaceRaster",
-            "io.akkord.image.TiffParts#write", "writeReplacement",
-            "io.akkord.image.TiffParts#join", "joinReplacement");
+            "io.akkord.array.store.Stack#writePart",
+            "writeReplacement",
+            "io.akkord.array.store.StagedZarr#begin",
+            "beginReplacement",
+            "io.akkord.array.store.StagedZarr#write",
+            "writeStaged",
+            "io.akkord.image.ImageTasks#saveFile",
+            "replaceFile",
+            "io.akkord.image.ImageTasks#saveRaster",
+            "replaceRaster",
+            "io.akkord.image.TiffParts#write",
+            "writeReplacement",
+            "io.akkord.image.TiffParts#join",
+            "joinReplacement");
 
     @Override
     public Optional<Object> read(String className, int shape, Supplier<@Nullable Object> next, Records records) {
@@ -38,7 +48,7 @@ public final class EarlierValues implements OldValues {
     public Optional<StoredRecord> asStoredBy(
             String release, String className, int shape, Supplier<Map<String, @Nullable Object>> members) {
         return StoredShapes.of(className)
-                .filter(shapes -> !shapes.isOnly(shape))
+                .filter(shapes -> !shapes.isOnly(shape) || converts(className))
                 .map(_ -> changeOf(className).write().apply(new OldRecord(className, members.get())))
                 .filter(EarlierValues::isExpressible)
                 .map(record -> stored(record, Release.named(release)));
@@ -48,7 +58,9 @@ public final class EarlierValues implements OldValues {
     private static boolean isExpressible(OldRecord record) {
         List<String> known = StoredShapes.of(record.className()).orElseThrow().members();
         return record.members().entrySet().stream()
-                .allMatch(member -> known.contains(member.getKey()) || Members.isAbsent(member.getValue()));
+                .allMatch(member -> known.contains(member.getKey())
+                        ? !(member.getValue() instanceof OldRecord nested) || isExpressible(nested)
+                        : Members.isAbsent(member.getValue()));
     }
 
     private static StoredRecord stored(OldRecord record, Release release) {
@@ -80,9 +92,11 @@ public final class EarlierValues implements OldValues {
     private static RecordChange changeOf(String className) {
         Map<String, RecordChange> changes = switch (className.split("\\.")[2]) {
             case "api" -> ApiRecords.CHANGES;
+            case "bag" -> BagRecords.CHANGES;
             case "image" -> ImageRecords.CHANGES;
             case "learn" -> LearnRecords.CHANGES;
             case "stream" -> StreamRecords.CHANGES;
+            case "table" -> TableRecords.CHANGES;
             default -> Map.of();
         };
         return changes.getOrDefault(className, RecordChange.NONE);
@@ -92,5 +106,17 @@ public final class EarlierValues implements OldValues {
     public OperationSpec withStoredMeaning(OperationSpec operation) {
         String method = REPLACING.get(operation.className() + "#" + operation.methodName());
         return method == null ? operation : operation.withMethodName(method);
+    }
+
+    /** A method reference belongs to the class in which it is written, and each of these classes has only one. */
+    @Override
+    public Task<?> asSubmitted(Task<?> task) {
+        return switch (task.operation()
+                .map(operation -> StableNames.of(operation.getClass().getNestHost()))
+                .orElse("")) {
+            case "io.akkord.table.source.ConfiguredSource" -> TableCalls.asListed(task);
+            case "io.akkord.table.source.sql.FileReferences" -> TableCalls.asResolved(task);
+            default -> task;
+        };
     }
 }

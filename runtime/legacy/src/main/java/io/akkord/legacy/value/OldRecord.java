@@ -1,6 +1,8 @@
 package io.akkord.legacy.value;
 
+import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.OldValues;
+import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -15,6 +17,19 @@ public record OldRecord(String className, Map<String, @Nullable Object> members)
 
     public OldRecord(String className) {
         this(className, Map.of());
+    }
+
+    /** Returns a record of today by its members. */
+    public static OldRecord of(Record record) {
+        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            try {
+                members.put(component.getName(), component.getAccessor().invoke(record));
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalArgumentException(record.getClass() + " is not public", e);
+            }
+        }
+        return new OldRecord(StableNames.of(record.getClass()), members);
     }
 
     /** @throws IllegalArgumentException if there is no such member, or it is null */
@@ -32,6 +47,15 @@ public record OldRecord(String className, Map<String, @Nullable Object> members)
         Map<String, @Nullable Object> all = new LinkedHashMap<>(members);
         all.put(name, value);
         return new OldRecord(className, all);
+    }
+
+    /** Returns a copy with these members of another record. */
+    public OldRecord with(OldRecord other, String[] names) {
+        OldRecord all = this;
+        for (String name : names) {
+            all = all.with(name, other.get(name));
+        }
+        return all;
     }
 
     public OldRecord without(String... names) {

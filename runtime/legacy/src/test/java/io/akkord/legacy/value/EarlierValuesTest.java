@@ -19,7 +19,7 @@ import io.akkord.learn.tree.Forest;
 import io.akkord.learn.tree.TreeModel;
 import io.akkord.learn.tree.internal.lightgbm.Objective;
 import io.akkord.legacy.Release;
-import java.nio.charset.StandardCharsets;
+import io.akkord.legacy.text.GuessedText;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -64,10 +64,10 @@ class EarlierValuesTest {
     @ParameterizedTest
     @EnumSource
     void onlyTheGraphsOfRelease04KnowThatUtf8WasAskedFor(Release release) {
-        TextLines asked = TextLines.in(StandardCharsets.UTF_8);
+        TextLines asked = new TextLines(Optional.of("UTF-8"));
 
         assertThat(CODEC.decode(CODEC.forGraph(release.conventions()).encode(asked)))
-                .isEqualTo(release == Release.V0_4 ? asked : TextLines.DETECTED);
+                .isEqualTo(release == Release.V0_4 ? asked : new TextLines(Optional.of(GuessedText.NAME)));
     }
 
     static Stream<Object> changedRecords() {

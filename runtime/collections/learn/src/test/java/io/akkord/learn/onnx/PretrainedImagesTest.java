@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.akkord.api.Session;
 import io.akkord.array.Block;
+import io.akkord.array.internal.store.ArrayFile;
 import io.akkord.array.internal.store.Npy;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.learn.Datasets;
@@ -70,7 +71,7 @@ class PretrainedImagesTest {
             image.getRaster().setPixels(0, 0, width, height, samples);
             Path kind = Files.createDirectories(folder.resolve(i < 2 ? "photos/dark" : "photos/light"));
             ImageIO.write(image, "png", kind.resolve(i + ".png").toFile());
-            Npy.write(path(i + ".npy"), Block.of(samples, height, width, 3));
+            ArrayFile.of(path(i + ".npy")).write(Npy.content(Block.of(samples, height, width, 3)));
         }
         oracle = Python.run("onnx_images.py", folder).stream()
                 .map(Trials::numbers)

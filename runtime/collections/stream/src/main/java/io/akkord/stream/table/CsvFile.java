@@ -11,7 +11,6 @@ import io.akkord.stream.value.StreamException;
 import io.akkord.table.format.CsvOptions;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.engine.Workspace;
-import io.akkord.table.internal.source.ConfiguredSource;
 import io.akkord.table.internal.source.TableSource;
 import io.akkord.table.internal.source.csv.CsvSource;
 import io.akkord.table.internal.source.file.FileSet;
@@ -207,10 +206,7 @@ record CsvFile(StoredFile file, CsvOptions options) {
     }
 
     private TableSource.Listing list() throws IOException, SQLException {
-        TableSource source = CsvSource.of(List.of(file.url()), options);
-        TableSource.Listing listing = source instanceof ConfiguredSource configured
-                ? ConfiguredSource.listFiles(configured, PARTITION_BYTES)
-                : CsvSource.listCsv((CsvSource) source, PARTITION_BYTES);
+        TableSource.Listing listing = CsvSource.of(List.of(file.url()), options).listNow(PARTITION_BYTES);
         Storage.guarded().requireUnchanged(file);
         return listing;
     }

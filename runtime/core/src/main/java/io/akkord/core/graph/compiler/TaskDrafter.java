@@ -67,8 +67,9 @@ final class TaskDrafter implements TaskWalk.Visitor {
             }
             return;
         }
-        int operation = operations.rowOf(task);
-        List<Task<?>> inputs = inputsOf(task);
+        Task<?> stored = encoder.asStored(task);
+        int operation = operations.rowOf(stored);
+        List<Task<?>> inputs = inputsOf(stored);
         boolean isExchange = inputs instanceof ExchangeProducers;
         boolean readsExchange = task.inputs() instanceof ExchangeInputs;
         arguments.clear();

@@ -45,4 +45,9 @@ public interface ValueEncoder {
 
     /** Refuses later tasks of a graph that would mean something else with the code that it began with. */
     default void requireSameProgram() {}
+
+    /** Returns the call that stands for a task in the graph's conventions. Only one whose inputs are all literals may differ. */
+    default Task<?> asStored(Task<?> task) {
+        return task;
+    }
 }

@@ -8,8 +8,13 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.UnsupportedCharsetException;
+import java.nio.charset.spi.CharsetProvider;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 
 /**
  * How the text of a file is encoded.
@@ -40,7 +45,36 @@ public record TextEncoding(Charset charset, int markBytes) {
         if (given.isEmpty()) {
             requireUtf8(head);
         }
-        return new TextEncoding(given.orElse(UTF_8), 0);
+        return new TextEncoding(given.isPresent() ? detected(given.get(), head) : UTF_8, 0);
+    }
+
+    /** Lets a charset that detects others, such as x-JISAutoDetect, decide once for the whole file. */
+    private static Charset detected(Charset given, byte[] head) throws UnreadableText {
+        CharsetDecoder decoder = given.newDecoder();
+        if (!decoder.isAutoDetecting()) {
+            return given;
+        }
+        boolean isRefused = decoder.decode(
+                        ByteBuffer.wrap(head), CharBuffer.allocate(head.length), head.length < HEAD_BYTES)
+                .isError();
+        if (decoder.isCharsetDetected()) {
+            return decoder.detectedCharset();
+        }
+        if (isRefused) {
+            throw new UnreadableText("is in no encoding that " + given + " detects", true);
+        }
+        return given;
+    }
+
+    /** As {@link Charset#forName}, but also asks providers that are not on the system class path, as in a Spring Boot jar. */
+    public static Charset charsetNamed(String name) {
+        return Charset.isSupported(name)
+                ? Charset.forName(name)
+                : ServiceLoader.load(CharsetProvider.class, TextEncoding.class.getClassLoader()).stream()
+                        .map(provider -> provider.get().charsetForName(name))
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElseThrow(() -> new UnsupportedCharsetException(name));
     }
 
     /** Returns the encoding of the byte order mark, and otherwise UTF-8. */

@@ -8,7 +8,7 @@ import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * A file of an array that is not committed yet. Stacks that an earlier release began have neither sizes nor checksums.
+ * A file of an array that is not committed yet. A stack's file has a size and a checksum only if its name tells them.
  *
  * @param path where it was written, within the array's directory
  * @param target where it belongs, which may be the same

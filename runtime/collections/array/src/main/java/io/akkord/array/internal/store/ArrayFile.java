@@ -59,7 +59,7 @@ public record ArrayFile(String url) {
     }
 
     /** Whether it is a file. */
-    boolean exists() throws IOException {
+    public boolean exists() throws IOException {
         return Storage.guarded().find(located()).isPresent();
     }
 
@@ -86,7 +86,7 @@ public record ArrayFile(String url) {
     }
 
     /** Whole or not at all. */
-    void write(Storage.Content content) {
+    public void write(Storage.Content content) {
         try {
             Storage.guarded().write(located(), content);
         } catch (IOException e) {
@@ -108,12 +108,12 @@ public record ArrayFile(String url) {
                 : Optional.of(of(location.parent().url()));
     }
 
-    UncheckedIOException notSaved(IOException cause) {
+    public UncheckedIOException notSaved(IOException cause) {
         return new UncheckedIOException("cannot save an array in " + this + ": " + cause.getMessage(), cause);
     }
 
     /** If it is there, and no folder. */
-    void delete() throws IOException {
+    public void delete() throws IOException {
         if (exists()) {
             Storage.guarded().delete(located());
         }
@@ -130,7 +130,7 @@ public record ArrayFile(String url) {
     }
 
     /** In a URL two dots take back the name before them; in a path they lead out of where a link has led. */
-    String located() {
+    public String located() {
         return path().filter(path -> LocalPath.withSlashes(url).contains("/.."))
                 .map(path -> real(path.resolveSibling(""))
                         .resolve(path.getFileName())

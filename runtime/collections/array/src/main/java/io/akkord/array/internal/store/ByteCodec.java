@@ -16,7 +16,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
 
 /** What Zarr does to the bytes of a chunk, undone. The constants have the names that metadata has. */
-enum ByteCodec {
+public enum ByteCodec {
     BLOSC {
         @Override
         byte[] undo(byte[] stored) throws IOException {
@@ -89,7 +89,7 @@ enum ByteCodec {
      *
      * @throws IllegalArgumentException if it is unknown
      */
-    static ByteCodec of(String name) {
+    public static ByteCodec of(String name) {
         String own = name.startsWith("numcodecs.") ? name.substring("numcodecs.".length()) : name;
         for (ByteCodec codec : values()) {
             if (codec.toString().equals(own)) {

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** How Zarr makes bytes of a chunk: reads part of one. Codings that change something have the next one inside. */
-interface ChunkCoding {
+public interface ChunkCoding {
 
     /** Part of a chunk; its whole is the chunk. */
     Block read(StoredBytes stored, Region part) throws IOException;

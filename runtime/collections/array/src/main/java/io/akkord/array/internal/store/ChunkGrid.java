@@ -14,7 +14,7 @@ import java.util.List;
  *
  * @param chunk lengths of a chunk
  */
-record ChunkGrid(int[] chunk) {
+public record ChunkGrid(int[] chunk) {
 
     /** Reads part of a chunk, which is known by its place along each axis. */
     interface Reader {

@@ -6,7 +6,7 @@ package io.akkord.array.internal.store;
  * @param prefix before the numbers of their places, such as {@code c/}, or nothing
  * @param separator between the numbers
  */
-record ChunkNames(String prefix, String separator) {
+public record ChunkNames(String prefix, String separator) {
 
     String of(int... place) {
         if (place.length == 0) {

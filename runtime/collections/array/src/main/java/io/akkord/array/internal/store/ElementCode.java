@@ -13,14 +13,14 @@ import java.nio.ByteOrder;
  *     complex
  * @param width bytes of an element
  */
-record ElementCode(char kind, int width, boolean littleEndian) {
+public record ElementCode(char kind, int width, boolean littleEndian) {
 
     /**
      * Reads NumPy's form, such as {@code <f8} or {@code |b1}.
      *
      * @throws IllegalArgumentException if there is no type here for it
      */
-    static ElementCode parse(String text) {
+    public static ElementCode parse(String text) {
         String known = text.length() >= 3 && "<>|=".indexOf(text.charAt(0)) >= 0 ? text.substring(1) : "";
         return switch (known) {
             case "b1", "i1", "u1", "i2", "u2", "i4", "u4", "i8", "u8", "f2", "f4", "f8", "c8", "c16" ->
@@ -43,7 +43,7 @@ record ElementCode(char kind, int width, boolean littleEndian) {
         };
     }
 
-    DType type() {
+    public DType type() {
         return switch (kind) {
             case 'b' -> DType.BOOLEAN;
             case 'f' -> width == 8 ? DType.DOUBLE : DType.FLOAT;

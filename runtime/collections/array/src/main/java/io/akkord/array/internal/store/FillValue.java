@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param one a block of this one element
  */
-record FillValue(Block one) {
+public record FillValue(Block one) {
 
     /**
      * Reads it as metadata has it: a number, a word such as NaN, bits as hexadecimal digits, or two of them for a

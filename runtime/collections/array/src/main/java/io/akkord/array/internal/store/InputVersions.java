@@ -39,8 +39,8 @@ public final class InputVersions {
      * @return whether the graph is known to exist
      */
     public static boolean check(Session session, String graph, Task<?> task) {
-        // A workflow of an earlier release cannot record that it has looked.
-        return (!CurrentSession.isBound() || Recorded.mayChangeCalls())
+        // A workflow that does not record its collections could not tell in a replay that it has looked.
+        return !Recorded.cannotRecordCollections()
                 && Recorded.value(
                         "the inputs of the graph " + graph,
                         () -> look(RuntimeSession.of(session).unrecorded(), graph, task));

@@ -6,7 +6,6 @@ import io.akkord.array.Shapes;
 import io.akkord.array.internal.kernel.Rearrangement;
 import io.akkord.storage.Storage;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 
@@ -16,7 +15,7 @@ public final class Npy {
     private Npy() {}
 
     /** The header of a file. */
-    static NpyHeader header(ArrayFile file) {
+    public static NpyHeader header(ArrayFile file) {
         try (StoredBytes bytes = file.open()) {
             return header(file, bytes);
         } catch (IOException e) {
@@ -45,11 +44,6 @@ public final class Npy {
         } catch (IOException e) {
             throw file.failed("read", e);
         }
-    }
-
-    /** Part of a file's array; the file must be there on every worker. Stored graphs have such tasks. */
-    public static Block readRegion(String path, Region region) {
-        return readPart(new StoredPart(path, header(ArrayFile.of(path)).code().type(), region));
     }
 
     private static Block read(String name, StoredBytes file, NpyHeader header, Region region) throws IOException {
@@ -90,28 +84,6 @@ public final class Npy {
     private static Region all(NpyHeader header) {
         int[] shape = Arrays.stream(header.shape()).mapToInt(Math::toIntExact).toArray();
         return new Region(new long[shape.length], shape, header.shape());
-    }
-
-    /**
-     * Writes the last file of a stack, {@code NUMBER.npy}, and deletes those behind it; stored graphs have such tasks.
-     */
-    public static String writeLast(String path, Block block) {
-        write(path, block);
-        Path last = Path.of(path).toAbsolutePath();
-        String name = last.getFileName().toString();
-        try {
-            Stack.deleteBehind(
-                    ArrayFile.of(last.resolveSibling("")), Integer.parseInt(name.substring(0, name.indexOf('.'))));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot delete what an earlier stack has left behind " + path, e);
-        }
-        return path;
-    }
-
-    /** Writes a file, by its path or URL, whole or not at all. */
-    public static String write(String path, Block block) {
-        ArrayFile.of(path).write(content(block));
-        return path;
     }
 
     /** The size of the file of a block. */

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param columns whether the first axis is the fastest (Fortran order)
  * @param length bytes of the header with all that comes before it
  */
-record NpyHeader(ElementCode code, boolean columns, long[] shape, int length) {
+public record NpyHeader(ElementCode code, boolean columns, long[] shape, int length) {
 
     private static final byte[] MAGIC = {(byte) 0x93, 'N', 'U', 'M', 'P', 'Y'};
     private static final int MOST_BYTES = 1 << 20;

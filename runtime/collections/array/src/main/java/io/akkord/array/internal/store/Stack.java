@@ -86,15 +86,4 @@ public final class Stack {
                 ? new WrittenFile(name, target, Long.parseLong(facts.group(1)), Long.parseLong(facts.group(2)))
                 : new WrittenFile(name, target, OptionalLong.empty(), OptionalLong.empty());
     }
-
-    /** Deletes the files behind this one, from the end, so that what is broken off can be done again. */
-    static void deleteBehind(ArrayFile directory, int last) throws IOException {
-        int end = last + 1;
-        while (file(directory, end).exists()) {
-            end++;
-        }
-        while (--end > last) {
-            file(directory, end).delete();
-        }
-    }
 }

@@ -50,12 +50,12 @@ public final class StagedZarr {
     }
 
     /** Returns whether there is an array to replace. */
-    static boolean requireWritable(ArrayFile path, boolean mayReplace) throws IOException {
+    public static boolean requireWritable(ArrayFile path, boolean mayReplace) throws IOException {
         ZarrGroups.requireIndependent(path);
         return path.folder(ArrayFolder.Format.ZARR).requireWritable(mayReplace);
     }
 
-    /** @param prefix is empty in a write that release 0.4 began in a directory without an array */
+    /** @param prefix the result of {@link #begin} */
     public static Part write(String prefix, Zarr.Chunk chunk, Block block) {
         ArrayFile target = chunk.file();
         byte[] bytes = Zarr.bytesOf(chunk, block);
@@ -66,9 +66,7 @@ public final class StagedZarr {
                     && bytes.length <= MAX_BYTES_IN_PLACE
                     && Storage.guarded().createIfAbsent(target.url(), content);
             String name = prefix + chunk.meta().chunkName(chunk.place()).replace('/', '.');
-            ArrayFile file = isPlaced || prefix.isEmpty()
-                    ? target
-                    : ArrayFile.of(chunk.directory()).resolve(name);
+            ArrayFile file = isPlaced ? target : ArrayFile.of(chunk.directory()).resolve(name);
             if (!isPlaced) {
                 file.write(content);
             }

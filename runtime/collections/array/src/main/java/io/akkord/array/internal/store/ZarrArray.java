@@ -12,9 +12,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A stored Zarr array, as its metadata describes it. */
-record ZarrArray(ElementCode code, long[] shape, ChunkGrid grid, ChunkNames names, ChunkCoding coding, FillValue fill) {
+public record ZarrArray(
+        ElementCode code, long[] shape, ChunkGrid grid, ChunkNames names, ChunkCoding coding, FillValue fill) {
 
-    ZarrArray {
+    public ZarrArray {
         for (int length : grid.chunk()) {
             if (length <= 0 || shape.length != grid.chunk().length) {
                 throw new IllegalArgumentException("an array of shape " + Shapes.text(shape)
@@ -66,7 +67,7 @@ record ZarrArray(ElementCode code, long[] shape, ChunkGrid grid, ChunkNames name
     }
 
     /** A region, from the files of this array's directory. */
-    Block read(ArrayFile directory, Region region) {
+    public Block read(ArrayFile directory, Region region) {
         if (Shapes.size(region.shape()) == 0) {
             return Block.zeros(code.type(), region.shape());
         }

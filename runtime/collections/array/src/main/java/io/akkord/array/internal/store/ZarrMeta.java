@@ -4,11 +4,11 @@ import io.akkord.array.DType;
 import java.util.Arrays;
 
 /**
- * Metadata of a Zarr array that is saved here, of version 2 or 3 of the format. Stored graphs have it as a literal.
+ * Metadata of a Zarr array that is saved here, of version 2 or 3 of the format.
  *
  * @param code of an element, as {@link ElementCode} writes it
  * @param chunk lengths of a chunk; chunks at the ends are stored whole too
- * @param codec {@code none}; stored graphs may read {@code gzip} and {@code zlib} too
+ * @param codec the compression of the chunks, or {@code none}
  * @param fill what stands where no chunk is stored
  * @param separator between the numbers of a chunk's name
  * @param prefix of a chunk's name
@@ -38,7 +38,7 @@ public record ZarrMeta(
     }
 
     /** The metadata as a file of version 2, or 3, of the format. */
-    String json(int version) {
+    public String json(int version) {
         String lengths = Arrays.toString(shape);
         String chunks = Arrays.toString(chunk);
         if (version == 2) {

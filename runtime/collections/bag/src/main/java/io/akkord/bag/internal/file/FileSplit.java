@@ -1,13 +1,13 @@
 package io.akkord.bag.internal.file;
 
 import io.akkord.formats.text.StoredText;
+import io.akkord.formats.text.TextEncoding;
 import io.akkord.formats.text.UnreadableText;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.store.Location;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,15 +61,15 @@ public record FileSplit(StoredFile file, long from, long to) {
     }
 
     /** @param charset that of a file without a byte order mark; empty for UTF-8 */
-    static StoredText text(Storage storage, StoredFile file, Optional<Charset> charset) throws IOException {
+    static StoredText text(Storage storage, StoredFile file, Optional<String> charset) throws IOException {
         try {
-            return new StoredText(storage, file, charset);
+            return new StoredText(storage, file, charset.map(TextEncoding::charsetNamed));
         } catch (UnreadableText e) {
             throw new IOException(e.describe(Location.of(file.url()).toString(), ENCODING_ADVICE));
         }
     }
 
-    StoredText text(Storage storage, Optional<Charset> charset) throws IOException {
+    StoredText text(Storage storage, Optional<String> charset) throws IOException {
         return text(storage, file, charset);
     }
 

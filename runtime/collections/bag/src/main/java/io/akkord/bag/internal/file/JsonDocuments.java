@@ -16,11 +16,15 @@ import java.util.Iterator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** JSON values one after the other, of which arrays stand for their elements. One record is in memory at a time. */
-public record JsonDocuments<T>(RecordType<T> type) implements Format<T> {
+/**
+ * JSON values one after the other, of which arrays stand for their elements. One record is in memory at a time.
+ *
+ * @param charset that of files without a byte order mark; empty for UTF-8
+ */
+public record JsonDocuments<T>(RecordType<T> type, Optional<String> charset) implements Format<T> {
     @Override
     public Iterator<T> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
-        StoredText file = split.text(storage, Optional.empty());
+        StoredText file = split.text(storage, charset);
         TextEncoding encoding = file.encoding();
         InputStream text =
                 scope.closing(encoding.toUtf8(file.open(0, split.file().size()), "it is not " + encoding.charset()));

@@ -11,18 +11,22 @@ import java.io.IOException;
 import java.util.Iterator;
 import java.util.Optional;
 
-/** Each line that is not blank is one JSON value. */
-public record JsonLines<T>(RecordType<T> type) implements Format<T> {
+/**
+ * Each line that is not blank is one JSON value.
+ *
+ * @param charset that of files without a byte order mark; empty for UTF-8
+ */
+public record JsonLines<T>(RecordType<T> type, Optional<String> charset) implements Format<T> {
     private static final String ADVICE = "; if the file does not have one record in each line, read it with json()";
 
     @Override
     public boolean canCut(Storage storage, StoredFile file) throws IOException {
-        return FileSplit.text(storage, file, Optional.empty()).isSeekable();
+        return FileSplit.text(storage, file, charset).isSeekable();
     }
 
     @Override
     public Iterator<T> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
-        LineReader lines = new LineReader(split.text(storage, Optional.empty()), split, scope);
+        LineReader lines = new LineReader(split.text(storage, charset), split, scope);
         return Feed.map(Feed.filter(lines, line -> !line.isBlank()), line -> parse(line, lines));
     }
 

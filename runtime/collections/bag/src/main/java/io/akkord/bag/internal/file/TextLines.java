@@ -1,38 +1,26 @@
 package io.akkord.bag.internal.file;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.akkord.bag.internal.flow.StageScope;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.util.Iterator;
 import java.util.Optional;
 
 /**
  * Each line is one record.
  *
- * @param explicitUtf8 present if the user has asked for UTF-8, which otherwise stands for detection
+ * @param charset that of files without a byte order mark; empty for UTF-8
  */
-public record TextLines(String charset, Optional<Boolean> explicitUtf8) implements Format<String> {
-    public static final TextLines DETECTED = new TextLines(UTF_8.name(), Optional.empty());
-
-    public static TextLines in(Charset charset) {
-        return new TextLines(charset.name(), charset.equals(UTF_8) ? Optional.of(true) : Optional.empty());
-    }
-
-    private Optional<Charset> given() {
-        return equals(DETECTED) ? Optional.empty() : Optional.of(Charset.forName(charset));
-    }
+public record TextLines(Optional<String> charset) implements Format<String> {
 
     @Override
     public boolean canCut(Storage storage, StoredFile file) throws IOException {
-        return FileSplit.text(storage, file, given()).isSeekable();
+        return FileSplit.text(storage, file, charset).isSeekable();
     }
 
     @Override
     public Iterator<String> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
-        return new LineReader(split.text(storage, given()), split, scope);
+        return new LineReader(split.text(storage, charset), split, scope);
     }
 }

@@ -31,9 +31,9 @@ public record SeriesCalls(Series series) {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration ROUND = Duration.ofMillis(Cadence.ROUND_MILLIS);
 
-    /** Returns false in a program, and in a task whose history has the direct calls. */
+    /** Returns false in a program, and in a workflow that does not record its collections. */
     public boolean areRecorded() {
-        return Recorded.mayChangeCalls();
+        return Recorded.recordsCollections();
     }
 
     /** Asks a question that waits for no task. */

@@ -1,17 +1,16 @@
 package io.akkord.table.internal.avro;
 
-import io.akkord.api.Task;
 import io.akkord.formats.avro.AvroReader;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.store.Concurrently;
 import io.akkord.table.format.AvroOptions;
+import io.akkord.table.format.Option;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.engine.Workspace;
-import io.akkord.table.internal.source.ConfiguredSource;
+import io.akkord.table.internal.source.FileSource;
 import io.akkord.table.internal.source.GivenOptions;
 import io.akkord.table.internal.source.TableFacts;
-import io.akkord.table.internal.source.TableSource;
 import io.akkord.table.internal.source.file.ColumnNames;
 import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.source.file.DriftedTypes.Typed;
@@ -35,7 +34,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** A table of Avro container files. Listing reads the header and the first block of each. */
-public record AvroSource(FileSet files) implements ConfiguredSource.Configurable {
+public record AvroSource(FileSet files, List<Option> options) implements FileSource {
 
     /** About how much larger the same rows are as text, for which the size of a partition is meant. */
     private static final int EXPANSION = 4;
@@ -45,17 +44,12 @@ public record AvroSource(FileSet files) implements ConfiguredSource.Configurable
     private record Header(
             StoredFile file, List<Column> columns, AvroDefaults defaults, boolean hasWideDecimal, long rows) {}
 
-    public static TableSource of(List<String> patterns, AvroOptions options) {
-        return ConfiguredSource.of(options.given(), given -> new AvroSource(FileSet.of(patterns, given)));
+    public static AvroSource of(List<String> patterns, AvroOptions options) {
+        return GivenOptions.read(options.given(), given -> new AvroSource(FileSet.of(patterns, given), given.all()));
     }
 
     @Override
-    public Task<Listing> list(long partitionBytes) {
-        return new ConfiguredSource(this, List.of()).list(partitionBytes);
-    }
-
-    @Override
-    public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
+    public Listing listNow(long partitionBytes) throws IOException, SQLException {
         Storage storage = Storage.guarded();
         ListedFiles listed = files.list(storage);
         List<StoredFile> stored = listed.files();
@@ -74,7 +68,7 @@ public record AvroSource(FileSet files) implements ConfiguredSource.Configurable
                 .findFirst()
                 .ifPresent(header -> guesses.add(FileSet.shown(header.file)
                         + " has decimals of more than 38 digits, which are read as text; cast them in the query"));
-        PathColumns paths = new PathColumns(files, additional, listed, columns);
+        PathColumns paths = new PathColumns(files, GivenOptions.of(options), listed, columns);
         long storedBytes = Math.max(1, partitionBytes / EXPANSION);
         List<Piece> pieces = new ArrayList<>();
         for (StoredFile file : stored) {

@@ -1,14 +1,13 @@
 package io.akkord.table.internal.excel;
 
-import io.akkord.api.Task;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.format.ExcelOptions;
+import io.akkord.table.format.Option;
 import io.akkord.table.internal.engine.Partition;
-import io.akkord.table.internal.source.ConfiguredSource;
+import io.akkord.table.internal.source.FileSource;
 import io.akkord.table.internal.source.GivenOptions;
 import io.akkord.table.internal.source.TableFacts;
-import io.akkord.table.internal.source.TableSource;
 import io.akkord.table.internal.source.cell.CellType;
 import io.akkord.table.internal.source.file.ColumnNames;
 import io.akkord.table.internal.source.file.FileSet;
@@ -28,27 +27,23 @@ import java.util.List;
 import java.util.Map;
 
 /** A table of one sheet from each of some workbooks. Listing reads these sheets whole, so no later cell can contradict a type. */
-public record ExcelSource(FileSet files) implements ConfiguredSource.Configurable {
+public record ExcelSource(FileSet files, List<Option> options) implements FileSource {
 
     private static final int COMPRESSION_RATIO = 8;
     private static final int CELL_BYTES = 16;
     private static final int MAX_LAYOUT_GUESSES = 20;
 
-    public static TableSource of(List<String> patterns, ExcelOptions options) {
-        return ConfiguredSource.of(options.given(), given -> {
-            given.additional(ExcelSettings::of);
-            return new ExcelSource(FileSet.of(patterns, given));
+    public static ExcelSource of(List<String> patterns, ExcelOptions options) {
+        return GivenOptions.read(options.given(), given -> {
+            ExcelSettings.of(given);
+            return new ExcelSource(FileSet.of(patterns, given), given.all());
         });
     }
 
     @Override
-    public Task<Listing> list(long partitionBytes) {
-        return new ConfiguredSource(this, List.of()).list(partitionBytes);
-    }
-
-    @Override
-    public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
-        ExcelSettings settings = ExcelSettings.of(additional);
+    public Listing listNow(long partitionBytes) throws IOException, SQLException {
+        GivenOptions given = GivenOptions.of(options);
+        ExcelSettings settings = ExcelSettings.of(given);
         // Excel keeps a lock file beside each open workbook.
         ListedFiles listed =
                 files.list(Storage.guarded()).where(file -> !file.name().startsWith("~$"));
@@ -74,7 +69,7 @@ public record ExcelSource(FileSet files) implements ConfiguredSource.Configurabl
         List<Column> columns = types.entrySet().stream()
                 .map(column -> new Column(column.getKey(), column.getValue().name()))
                 .toList();
-        PathColumns paths = new PathColumns(files, additional, listed, columns);
+        PathColumns paths = new PathColumns(files, given, listed, columns);
         List<ExcelPartition.Sheet> pieces = new ArrayList<>();
         for (int i = 0; i < stored.size(); i++) {
             CellRange area = sheets.get(i).area();
@@ -98,8 +93,7 @@ public record ExcelSource(FileSet files) implements ConfiguredSource.Configurabl
                                         COMPRESSION_RATIO * sheet.piece().file().size(),
                                 partitionBytes)
                         .stream()
-                        .<Partition>map(
-                                group -> new ExcelPartition(additional.all(), List.copyOf(types.values()), group))
+                        .<Partition>map(group -> new ExcelPartition(options, List.copyOf(types.values()), group))
                         .toList());
     }
 

@@ -2,9 +2,7 @@ package io.akkord.table.internal.job;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphRejectedException;
-import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.job.NamedGraphs.State;
 import io.akkord.table.internal.query.Notices;
@@ -85,15 +83,11 @@ public final class Job<R> {
                 : runner;
     }
 
-    /** A workflow that an earlier release took beyond this point must repeat the calls of that release. */
+    /** A workflow that does not record its collections, or that has passed this point without attempts, must repeat its calls. */
     private static boolean hasAttempts(Runner runner) {
         return runner.name().isPresent()
                 && runner.observer().isEmpty()
-                && (!CurrentSession.isBound()
-                        || (Recorded.mayChangeCalls()
-                                && Session.current()
-                                        .patched("attempts of the table job "
-                                                + runner.name().get())));
+                && Recorded.patched("attempts of the table job " + runner.name().get());
     }
 
     private R call() {

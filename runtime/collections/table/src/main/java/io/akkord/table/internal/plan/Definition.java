@@ -2,6 +2,7 @@ package io.akkord.table.internal.plan;
 
 import io.akkord.table.internal.source.TableFacts;
 import java.util.List;
+import java.util.Optional;
 
 /** A relation as it travels to the planner. It names those that it reads by their places in a list, where they stand before it. */
 public sealed interface Definition {
@@ -17,7 +18,7 @@ public sealed interface Definition {
 
     record Select(String sql, List<Alias> tables) implements Definition {}
 
-    record EachPartition(String sql, int input) implements Definition {}
+    record EachPartition(String sql, int input, Optional<Layout> layout) implements Definition {}
 
     record Alias(String name, int definition) {}
 }

@@ -52,11 +52,7 @@ public final class Planner {
      *
      * @param adaptation empty if the plan is final
      */
-    public record Answer(Plan plan, List<TableSource.Listing> listings, Optional<Adaptation> adaptation) {
-        public Answer(Plan plan, List<TableSource.Listing> listings) {
-            this(plan, listings, Optional.empty());
-        }
-    }
+    public record Answer(Plan plan, List<TableSource.Listing> listings, Optional<Adaptation> adaptation) {}
 
     /** A query over stored tables, by their names in it. */
     private record Text(int definition, String sql, Map<String, StoredTable> tables) {}
@@ -209,7 +205,8 @@ public final class Planner {
                         .toList(),
                 result.facts(),
                 List.copyOf(remarks),
-                workspace.version());
+                workspace.version(),
+                List.of());
     }
 
     private void addSource(int index, Adaptation.Source source, boolean isSizeKnown) {
@@ -226,7 +223,7 @@ public final class Planner {
     private StoredTable eachPartition(Definition.EachPartition each) throws SQLException {
         Text input = text(each.input());
         List<Column> given = workspace.describe(withStandIns(input));
-        Optional<Layout> layout = Layout.of(each.sql());
+        Optional<Layout> layout = each.layout();
         List<Column> made = workspace.describe(Sql.with(List.of(Sql.inline("input", Sql.empty(given))), each.sql()));
         StoredTable result = distribute(
                 input,

@@ -3,7 +3,7 @@ package io.akkord.table.internal.query;
 /**
  * How a select uses the columns of its tables. A JSON source may have fields that its sample lacks, and a query that would lose
  * them must fail. The planner can tell that for {@code select *}. It cannot for methods such as {@code drop}, which mean all other
- * columns but list the known ones. Only the client knows this, because stored definitions cannot gain a component.
+ * columns but list the known ones. Only the client knows which method has made a select.
  */
 public enum ColumnUse {
     /** It reads only the columns that the user has named. */

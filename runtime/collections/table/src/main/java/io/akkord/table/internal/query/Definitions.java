@@ -147,7 +147,7 @@ final class Definitions {
             return new Definition.Computed(rows.facts(), rows.partitions().size());
         }
         if (relation instanceof Relation.EachPartition each) {
-            return new Definition.EachPartition(each.sql(), placeOf(each.input()));
+            return new Definition.EachPartition(each.sql(), placeOf(each.input()), each.layout());
         }
         Relation.Select select = (Relation.Select) relation;
         bindings.addAll(select.bindings());

@@ -1,7 +1,5 @@
 package io.akkord.table.internal.query;
 
-import io.akkord.api.Session;
-import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.query.Heading.SourceColumns;
 import java.util.Collections;
@@ -31,10 +29,9 @@ public final class Derivation {
         this.step = step;
     }
 
-    /** A workflow that an earlier release took beyond this point must repeat the calls of that release. */
+    /** A workflow that does not record its collections, or that has passed this point without asking, must repeat its calls. */
     public static boolean mayAskAgain() {
-        return !CurrentSession.isBound()
-                || (Recorded.mayChangeCalls() && Session.current().patched("the present columns of tables"));
+        return Recorded.patched("the present columns of tables");
     }
 
     /** Returns the columns of sources on which the text of a relation relies. */
@@ -72,7 +69,7 @@ public final class Derivation {
     private static Shaped renew(Relation relation, Map<Relation, Shaped> done) {
         if (relation instanceof Relation.EachPartition each) {
             return unknown(new Relation.EachPartition(
-                    each.sql(), renewed(each.input(), done).relation()));
+                    each.sql(), renewed(each.input(), done).relation(), each.layout()));
         }
         if (!(relation instanceof Relation.Select select)) {
             return unknown(relation);

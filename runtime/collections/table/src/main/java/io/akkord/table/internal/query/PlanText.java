@@ -29,7 +29,7 @@ record PlanText(
         Stream<String> stages = IntStream.range(0, plan.stages().size()).mapToObj(this::stage);
         return Stream.of(
                         leaves.values().stream().map(PlanText::source),
-                        plan.explanations().stream().map(remark -> remark + "\n"),
+                        plan.remarks().stream().map(remark -> remark + "\n"),
                         stages)
                 .flatMap(Function.identity())
                 .collect(Collectors.joining());
@@ -65,7 +65,7 @@ record PlanText(
         String name = origin.isStage()
                 ? "stage " + (origin.index() + 1)
                 : Objects.requireNonNull(leaves.get(origin.index())).facts().label();
-        String files = input.pathConditions().isEmpty() || input.selection().isPresent()
+        String files = input.pathConditions().isEmpty()
                 ? ""
                 : ", only files with " + String.join(" AND ", input.pathConditions());
         return "-- " + input.name() + " is " + share + " of " + name + files

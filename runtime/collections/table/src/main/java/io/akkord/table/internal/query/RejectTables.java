@@ -29,7 +29,7 @@ public final class RejectTables {
     /** The graphs of a named runner are named too, so that a resumed action does not count again. */
     List<SkippedRows> count(Runner runner, Query query) {
         // The calls of a task must not depend on what its process has counted before.
-        boolean mayReuse = runner.name().isEmpty() && !Recorded.mayChangeCalls();
+        boolean mayReuse = runner.name().isEmpty() && !Recorded.recordsCollections();
         List<SkippedRows> all = new ArrayList<>();
         for (SourceUse source : query.sources()) {
             if (!SkippedRows.partitionsOf(source.listing()).isEmpty()) {

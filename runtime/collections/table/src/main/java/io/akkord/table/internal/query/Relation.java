@@ -61,16 +61,28 @@ public sealed interface Relation {
         }
     }
 
-    /** A query that sees one partition at a time, as the table {@code input}, and its number as {@code getvariable('partition')}. */
-    record EachPartition(String sql, Relation input) implements Relation {}
+    /**
+     * A query that sees one partition at a time, as the table {@code input}, and its number as {@code getvariable('partition')}.
+     *
+     * @param layout present if the rows only move to other partitions
+     */
+    record EachPartition(String sql, Relation input, Optional<Layout> layout) implements Relation {
+        public EachPartition(String sql, Relation input) {
+            this(sql, input, Optional.empty());
+        }
+    }
+
+    /** Returns the same rows in other partitions. */
+    default Relation in(Layout layout) {
+        return new EachPartition("FROM input", this, Optional.of(layout));
+    }
 
     /**
      * Returns the same rows, arranged so that a write which is partitioned by these columns makes few files of a sensible size.
      * This takes an adaptive plan. Rows that the user has just repartitioned stay as they are.
      */
     default Relation forPartitionedWrite(List<String> columns) {
-        boolean isChosen =
-                this instanceof EachPartition each && Layout.of(each.sql()).isPresent();
-        return columns.isEmpty() || isChosen ? this : new EachPartition(new Layout(columns, 0, true).sql(), this);
+        boolean isChosen = this instanceof EachPartition each && each.layout().isPresent();
+        return columns.isEmpty() || isChosen ? this : in(new Layout(columns, 0, true));
     }
 }

@@ -88,7 +88,9 @@ public final class SchemaCache {
     }
 
     private Known known() {
-        return Recorded.mayChangeCalls() ? ofRuns.computeIfAbsent(Session.current(), run -> given.copy()) : ofProgram;
+        return Recorded.recordsCollections()
+                ? ofRuns.computeIfAbsent(Session.current(), run -> given.copy())
+                : ofProgram;
     }
 
     /** Returns the columns of sources from which the cached answers follow. */

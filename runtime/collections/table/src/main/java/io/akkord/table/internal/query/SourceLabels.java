@@ -2,7 +2,6 @@ package io.akkord.table.internal.query;
 
 import io.akkord.api.internal.Redaction;
 import io.akkord.table.internal.lake.LakeSource;
-import io.akkord.table.internal.source.ConfiguredSource;
 import io.akkord.table.internal.source.TableSource;
 import io.akkord.table.internal.source.file.FileSet;
 import io.akkord.table.internal.value.JavaTypes;
@@ -41,9 +40,7 @@ public final class SourceLabels {
     }
 
     private static String of(TableSource source) {
-        if (source instanceof ConfiguredSource configured) {
-            return of(configured.source());
-        }
+
         if (source instanceof LakeSource lake) {
             return lake.location();
         }

@@ -1,7 +1,5 @@
 package io.akkord.table.internal.scan;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.akkord.table.schema.Column;
 import java.util.HashMap;
 import java.util.List;
@@ -12,13 +10,6 @@ import java.util.function.Function;
  * A condition that holds for all rows that a query needs, and perhaps for more: the query still applies its own. There is no
  * negation, so a source may replace any part that it does not understand with {@link #ALL}.
  */
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
-@JsonSubTypes({
-    @JsonSubTypes.Type(value = Filter.And.class, name = "and"),
-    @JsonSubTypes.Type(value = Filter.Or.class, name = "or"),
-    @JsonSubTypes.Type(value = Filter.Comparison.class, name = "comparison"),
-    @JsonSubTypes.Type(value = Filter.NullTest.class, name = "null")
-})
 public sealed interface Filter {
     Filter ALL = new And(List.of());
     Filter NONE = new Or(List.of());

@@ -8,14 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Reads options by their names, and refuses those for which nobody has asked. For one thread. */
 public final class GivenOptions {
     private final Map<String, Option> all = new TreeMap<>();
     private final Map<String, Option> left = new TreeMap<>();
-    private final Map<String, Option> additional = new TreeMap<>();
     private final Set<String> known = new TreeSet<>();
 
     private GivenOptions() {}
@@ -28,7 +26,7 @@ public final class GivenOptions {
         return options;
     }
 
-    /** For a partition that reads the options again. */
+    /** Returns them in the order of their names, for a worker that reads them again. */
     public List<Option> all() {
         return List.copyOf(all.values());
     }
@@ -46,22 +44,6 @@ public final class GivenOptions {
                     .formatted(String.join(" or ", options.left.keySet()), String.join(", ", options.known)));
         }
         return settings;
-    }
-
-    /** Lets a reader check its options now, and keeps them for the worker: see {@link ConfiguredSource}. */
-    public void additional(Consumer<GivenOptions> reader) {
-        additional.putAll(left);
-        reader.accept(this);
-        additional.keySet().removeAll(left.keySet());
-    }
-
-    /** Keeps an option for the worker, if it was given, whether or not it has been read. */
-    public void keep(String name) {
-        Optional.ofNullable(all.get(name)).ifPresent(option -> additional.put(name, option));
-    }
-
-    List<Option> additional() {
-        return List.copyOf(additional.values());
     }
 
     /** Fails if an option is given that DuckDB has and Akkord does not. */

@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Splits rows by the number in their last column, which is dropped; each bucket keeps their order. It runs a statement for each bucket,
- * so it serves only narrow exchanges and the graphs of release 0.2.
+ * so it suits only narrow exchanges.
  */
 public record Buckets(int count) implements Sink<Parts<Partition>> {
     /** Beyond so many, sorting the rows once takes less than looking through them for each bucket. */

@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * A table in the query of a stage. For tasks that are not among its readers it is empty: so each side of a union has tasks of its own.
  *
  * @param picks its columns
- * @param pathConditions that the query has on columns from paths; a file that fails one is not read. Stored plans
- *     cannot gain a component, so an input without such columns keeps its {@link #selection} here
+ * @param pathConditions that the query has on columns from paths; a file that fails one is not read
  * @param slices what each reader gets, if that is not the bucket or partition with its own number
  * @param keyFilters like the path conditions, but they compare with the join keys of other inputs of the stage
+ * @param selection the rows that the whole query needs of a database
  */
 public record Input(
         String name,
@@ -31,7 +31,8 @@ public record Input(
         int firstReader,
         int readers,
         Optional<List<Slice>> slices,
-        Optional<List<String>> keyFilters) {
+        Optional<List<String>> keyFilters,
+        Optional<Selection> selection) {
 
     public Input(
             String name,
@@ -41,7 +42,17 @@ public record Input(
             Share share,
             int firstReader,
             int readers) {
-        this(name, origin, picks, pathConditions, share, firstReader, readers, Optional.empty(), Optional.empty());
+        this(
+                name,
+                origin,
+                picks,
+                pathConditions,
+                share,
+                firstReader,
+                readers,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
     /** What the n-th reader gets. */
     public enum Share {
@@ -79,12 +90,23 @@ public record Input(
         if (share == Share.BUCKET) {
             throw new IllegalStateException("an exchange cannot be read whole");
         }
-        return new Input(name, origin, picks, pathConditions, Share.ALL, 0, tasks, Optional.empty(), keyFilters);
+        return new Input(
+                name, origin, picks, pathConditions, Share.ALL, 0, tasks, Optional.empty(), keyFilters, selection);
     }
 
     /** The same, with so many other tasks before its readers. */
     public Input behind(int tasks) {
-        return new Input(name, origin, picks, pathConditions, share, firstReader + tasks, readers, slices, keyFilters);
+        return new Input(
+                name,
+                origin,
+                picks,
+                pathConditions,
+                share,
+                firstReader + tasks,
+                readers,
+                slices,
+                keyFilters,
+                selection);
     }
 
     /** What the query calls those of its columns whose values are from paths. */
@@ -96,31 +118,43 @@ public record Input(
     }
 
     public Input withPathConditions(List<String> conditions) {
-        return new Input(name, origin, picks, conditions, share, firstReader, readers, slices, keyFilters);
+        return new Input(name, origin, picks, conditions, share, firstReader, readers, slices, keyFilters, selection);
     }
 
     /** The same exchange with one reader for each slice. */
     public Input inSlices(List<Slice> each) {
         return new Input(
-                name, origin, picks, pathConditions, share, firstReader, each.size(), Optional.of(each), keyFilters);
+                name,
+                origin,
+                picks,
+                pathConditions,
+                share,
+                firstReader,
+                each.size(),
+                Optional.of(each),
+                keyFilters,
+                selection);
     }
 
     public Input withKeyFilter(String condition) {
         List<String> all = Stream.concat(keyFilters.orElse(List.of()).stream(), Stream.of(condition))
                 .toList();
-        return new Input(name, origin, picks, pathConditions, share, firstReader, readers, slices, Optional.of(all));
+        return new Input(
+                name, origin, picks, pathConditions, share, firstReader, readers, slices, Optional.of(all), selection);
     }
 
-    public Input withSelection(Selection selection) {
-        return withPathConditions(List.of(selection.encoded()));
-    }
-
-    /** The rows that the whole query needs of a database. Plans of release 0.2 have none. */
-    public Optional<Selection> selection() {
-        return pathConditions.stream()
-                .filter(any -> origin.pathColumns() == 0)
-                .findFirst()
-                .map(Selection::decode);
+    public Input withSelection(Selection rows) {
+        return new Input(
+                name,
+                origin,
+                picks,
+                pathConditions,
+                share,
+                firstReader,
+                readers,
+                slices,
+                keyFilters,
+                Optional.of(rows));
     }
 
     /** Tests the values in the path of a file against the conditions, of which there must be some. */

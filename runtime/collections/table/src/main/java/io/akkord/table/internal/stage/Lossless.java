@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Stores the rows of a stage as {@link DatabaseFile}s, which workers of release 0.2 cannot read.
+ * Stores the rows of a stage as {@link DatabaseFile}s.
  *
  * @param buckets see {@link Stage#buckets}
  */

@@ -1,6 +1,5 @@
 package io.akkord.table.internal.write;
 
-import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.Redaction;
 import io.akkord.storage.Compression;
@@ -43,9 +42,9 @@ public record SingleFile(String url, boolean overwrites, String replaced) {
         });
     }
 
-    /** Notes the present version before any input is read. A workflow of an earlier release cannot record it. */
+    /** Notes the present version before any input is read. A workflow that does not record its collections cannot keep it. */
     public SingleFile begun() {
-        if (!overwrites || (CurrentSession.isBound() && !Recorded.mayChangeCalls())) {
+        if (!overwrites || Recorded.cannotRecordCollections()) {
             return this;
         }
         return new SingleFile(

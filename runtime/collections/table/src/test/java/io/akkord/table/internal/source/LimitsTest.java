@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
-import io.akkord.table.internal.source.csv.CsvSource;
-import io.akkord.table.internal.source.json.JsonSource;
 import io.akkord.table.internal.source.parquet.ParquetSource;
 import io.akkord.table.internal.source.thrift.Thrift;
 import io.akkord.table.schema.TableException;
@@ -125,10 +123,7 @@ class LimitsTest extends WithFiles {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
 
-        assertThatThrownBy(() -> Sources.rows(
-                        source instanceof CsvSource csv
-                                ? CsvSource.listCsv(csv, Sources.WHOLE)
-                                : JsonSource.listJson((JsonSource) source, Sources.WHOLE)))
+        assertThatThrownBy(() -> Sources.rows(((FileSource) source).listNow(Sources.WHOLE)))
                 .isInstanceOf(TableException.class)
                 .hasMessageContainingAll(words);
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(90L * MEGABYTE);

@@ -68,6 +68,6 @@ class ParquetScansTest {
     }
 
     private TableSource.Listing list(long partitionBytes) throws Exception {
-        return ParquetSource.listParquet(new ParquetSource(folder.toString()).files(), partitionBytes);
+        return new ParquetSource(folder.toString()).listNow(partitionBytes);
     }
 }

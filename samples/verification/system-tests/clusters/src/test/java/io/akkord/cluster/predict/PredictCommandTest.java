@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.array.Block;
+import io.akkord.array.internal.store.ArrayFile;
 import io.akkord.array.internal.store.Npy;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
@@ -205,7 +206,8 @@ class PredictCommandTest {
         String saved = Models.save(
                 session.compute(Boosting.ofRounds(3).withLeafRows(1).fit(data)),
                 elsewhere.resolve("of-arrays").toString());
-        String array = Npy.write(elsewhere.resolve("rows.npy").toString(), Block.of(new float[] {7, 0}, 2, 1));
+        String array = elsewhere.resolve("rows.npy").toString();
+        ArrayFile.of(array).write(Npy.content(Block.of(new float[] {7, 0}, 2, 1)));
 
         TestTerminal terminal = new TestTerminal();
         terminal.run(

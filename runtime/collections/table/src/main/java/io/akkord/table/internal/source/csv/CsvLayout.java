@@ -36,15 +36,15 @@ record CsvLayout(
         List<Head.Row> table) {
     private static final int BYTE_ORDER_MARK = 3;
 
-    static CsvLayout of(TextFile file, CsvSettings settings, CsvExtras extras) throws IOException {
+    static CsvLayout of(TextFile file, CsvSettings settings) throws IOException {
         try {
-            return of(Head.of(file, settings, extras), settings, extras);
+            return of(Head.of(file, settings), settings);
         } catch (BadRow bad) {
             throw bad.in(file, 0);
         }
     }
 
-    static CsvLayout of(Head head, CsvSettings settings, CsvExtras extras) {
+    static CsvLayout of(Head head, CsvSettings settings) {
         if (head.failure().isPresent()) {
             throw head.failure().get();
         }
@@ -64,7 +64,7 @@ record CsvLayout(
                     List.of());
         }
         boolean mayHaveHeader = settings.header().orElse(true);
-        int titles = settings.skip().isEmpty() && (mayHaveHeader || extras.hasTitles())
+        int titles = settings.skip().isEmpty() && (mayHaveHeader || settings.hasTitles())
                 ? Headers.countTitles(head, mayHaveHeader)
                 : 0;
         if (titles == 1
@@ -80,7 +80,7 @@ record CsvLayout(
         Quoting quoting = hasHeader && !hasRowNames && first.number() == 1 ? Quoting.of(table) : Quoting.USUAL;
         int width = hasHeader
                 ? usedWidth(table)
-                : extras.skipsBadRows() && !settings.nullPadding() ? commonWidth(table, head) : first.width();
+                : settings.skipsBadRows() && !settings.nullPadding() ? commonWidth(table, head) : first.width();
         List<String> inFile = !hasHeader ? List.of() : quoting == Quoting.USUAL ? first.cells() : first.written();
         List<String> names = IntStream.range(
                         hasRowNames ? -1 : 0, Math.max(settings.names().size(), width))

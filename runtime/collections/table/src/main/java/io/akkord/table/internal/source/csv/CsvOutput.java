@@ -61,7 +61,13 @@ public final class CsvOutput {
     public CsvOutput(List<Column> columns, OutputFormat format, List<Bytes> pieces) {
         this.columns = columns;
         this.dialect = new Dialect(
-                format == OutputFormat.TSV ? '\t' : ',', '"', Dialect.NONE, Dialect.NONE, false, Integer.MAX_VALUE);
+                format == OutputFormat.TSV ? '\t' : ',',
+                '"',
+                Dialect.NONE,
+                Dialect.NONE,
+                false,
+                Integer.MAX_VALUE,
+                Optional.empty());
         this.pieces = pieces;
         IntStream.range(0, columns.size()).filter(i -> isText(columns.get(i))).forEach(texts::set);
         this.rows = new WrittenRows(dialect, texts);
@@ -173,9 +179,8 @@ public final class CsvOutput {
                     () -> new ByteArrayInputStream(start),
                     text,
                     dialect.separator() == ',' ? ".csv" : ".tsv",
-                    NO_OPTIONS,
-                    CsvExtras.NONE);
-            CsvLayout layout = CsvLayout.of(head, NO_OPTIONS, CsvExtras.NONE);
+                    NO_OPTIONS);
+            CsvLayout layout = CsvLayout.of(head, NO_OPTIONS);
             boolean isFound = layout.hasHeader()
                     && layout.rowsAboveData() == 1
                     && layout.dialect().separator() == dialect.separator()
@@ -192,7 +197,7 @@ public final class CsvOutput {
         CsvPrinter printer = new CsvPrinter(out, dialect, rows.isOneTypedColumn());
         boolean isHeader = true;
         for (Bytes piece : source) {
-            try (CsvScanner row = new CsvScanner(piece.open(), dialect, CsvExtras.NONE)) {
+            try (CsvScanner row = new CsvScanner(piece.open(), dialect, false)) {
                 while (row.next()) {
                     if (isHeader) {
                         printer.printHeader(row, header);

@@ -30,28 +30,28 @@ final class CsvSampler implements Sampler {
     private final Map<String, String> guesses = new LinkedHashMap<>();
 
     private CsvSettings settings;
-    private CsvExtras extras;
+
     private @Nullable StoredFile first;
 
-    CsvSampler(CsvSource source, GivenOptions additional) {
+    CsvSampler(CsvSource source) {
         this.source = source;
         this.settings = source.settings();
-        this.extras = CsvExtras.of(additional);
-        this.options = ColumnOptions.of(additional);
+
+        this.options = ColumnOptions.of(GivenOptions.of(source.options()));
         this.columns = new CsvColumns(source, options);
     }
 
     @Override
     public Extent sample(TextFile file, Extent limit) throws IOException {
         CsvLayout layout = CsvLayout.of(
-                file, settings, extras.withTitles(source.settings().header().isEmpty()));
+                file, settings.withTitles(source.settings().header().isEmpty()));
         if (layout.names().isEmpty()) {
             return new Extent(0, 0);
         }
         match(file, layout);
         noteGuesses(file, layout);
         if (!layout.hasHeader() && !layout.titles().isEmpty()) {
-            extras = extras.withTitles(true);
+            settings = settings.withTitles(true);
         }
         return read(file, layout, limit, false);
     }
@@ -63,12 +63,12 @@ final class CsvSampler implements Sampler {
 
     @Override
     public void sampleEmptyColumns(TextFile file, Extent limit) throws IOException {
-        read(file, CsvLayout.of(file, settings, extras), limit, true);
+        read(file, CsvLayout.of(file, settings), limit, true);
     }
 
     private Extent read(TextFile file, CsvLayout layout, Extent limit, boolean onlyEmpty) throws IOException {
         try (DataRows rows =
-                new DataRows(file, settings, extras, layout, 0, file.stored().size())) {
+                new DataRows(file, settings, layout, 0, file.stored().size())) {
             CsvScanner row = rows.scanner();
             Runnable sampler = columns.sampler(file, layout, rows, onlyEmpty);
             long count = 0;
@@ -100,11 +100,13 @@ final class CsvSampler implements Sampler {
         List<String> lines = new ArrayList<>();
         guesses.forEach((option, guess) -> lines.add(guess + "; to override, set " + option));
         List<CellFormat> formats = columns.formats(settings.dialect().separator() != ';', lines);
-        CsvFormat format = new CsvFormat(
-                settings, formats, source.files().unionByName() ? Optional.empty() : Optional.ofNullable(first));
         List<String> inTable = options.inTable(names);
         return new Guess(
-                extras.equals(CsvExtras.NONE) && inTable.equals(names) ? format : new CsvReader(format, extras, names),
+                new CsvFormat(
+                        settings,
+                        formats,
+                        source.files().unionByName() ? Optional.empty() : Optional.ofNullable(first),
+                        inTable.equals(names) ? Optional.empty() : Optional.of(names)),
                 new TableFacts(
                         label,
                         IntStream.range(0, names.size())
@@ -123,7 +125,7 @@ final class CsvSampler implements Sampler {
             throw new TableException("The option types lists more types than %s has columns: %s"
                     .formatted(label, ColumnNames.shown(columns.names())));
         }
-        extras = extras.withNotNull(extras.notNull().stream()
+        settings = settings.withNotNull(settings.notNull().stream()
                 .map(given -> columns.require(given, "force_not_null", label))
                 .toList());
     }
@@ -133,7 +135,8 @@ final class CsvSampler implements Sampler {
         if (first == null) {
             first = file.stored();
             if (settings.dialect().separator() == Dialect.NONE) {
-                guesses.put("delim", "cells are separated by '" + extras.shown(layout.dialect()) + "'");
+                guesses.put(
+                        "delim", "cells are separated by '" + layout.dialect().shown() + "'");
             }
             if (settings.header().isEmpty()) {
                 guesses.put(
@@ -144,14 +147,11 @@ final class CsvSampler implements Sampler {
             }
             settings = settings.like(layout);
         } else if (layout.names().size() == 1
-                && !Head.of(file, source.settings(), extras).dialect().equals(layout.dialect())
+                && !Head.of(file, source.settings()).dialect().equals(layout.dialect())
                 && names.size() > 1) {
             throw new TableException(
                     "%s has '%s' between its cells, but %s does not; read them as two tables, or set delim"
-                            .formatted(
-                                    FileSet.shown(first),
-                                    extras.shown(layout.dialect()),
-                                    FileSet.shown(file.stored())));
+                            .formatted(FileSet.shown(first), layout.dialect().shown(), FileSet.shown(file.stored())));
         } else if (mayLackHeader(file, layout)) {
             throw new TableException(("%s and %s differ in their columns, %s and %s, but these may be rows of values;"
                             + " set header = false if the files have no header, or else header = true and union_by_name = true")

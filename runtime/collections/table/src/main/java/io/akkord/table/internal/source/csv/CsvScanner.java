@@ -48,10 +48,10 @@ final class CsvScanner implements Closeable {
     private boolean hasEscapes;
     private boolean hasTrimmed;
 
-    CsvScanner(InputStream in, Dialect dialect, CsvExtras extras) {
+    CsvScanner(InputStream in, Dialect dialect, boolean keepsText) {
         this.in = in;
-        this.longDelimiter = extras.delimiter().getBytes(StandardCharsets.UTF_8);
-        this.keepsText = extras.skipsBadRows();
+        this.longDelimiter = dialect.longSeparator().orElse("").getBytes(StandardCharsets.UTF_8);
+        this.keepsText = keepsText;
         this.dialect = dialect;
         this.padding = dialect.padding();
         this.separators = ONES * dialect.separator();

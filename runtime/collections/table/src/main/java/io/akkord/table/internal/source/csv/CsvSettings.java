@@ -1,10 +1,17 @@
 package io.akkord.table.internal.source.csv;
 
 import io.akkord.table.internal.source.GivenOptions;
+import io.akkord.table.internal.source.text.SkipSettings;
 import java.util.List;
 import java.util.Optional;
 
-/** What is known of the rows and cells of the files; what is empty is guessed. {@link io.akkord.table.format.CsvOptions} says what each means. */
+/**
+ * What is known of the rows and cells of the files; what is empty is guessed. {@link io.akkord.table.format.CsvOptions} says what each means.
+ *
+ * @param trustsQuotes whether a quoted cell over several lines is never doubted
+ * @param notNull the columns in which an empty cell is an empty text
+ * @param hasTitles whether titles are looked for although the files have no header
+ */
 public record CsvSettings(
         Dialect dialect,
         Optional<Boolean> header,
@@ -14,8 +21,12 @@ public record CsvSettings(
         List<String> nulls,
         Optional<Boolean> quotedNulls,
         boolean nullPadding,
-        boolean keepsEmptyRows) {
-    static CsvSettings of(GivenOptions options, int maxRowBytes) {
+        boolean keepsEmptyRows,
+        boolean skipsBadRows,
+        boolean trustsQuotes,
+        List<String> notNull,
+        boolean hasTitles) {
+    public static CsvSettings of(GivenOptions options, int maxRowBytes) {
         return new CsvSettings(
                 Dialect.of(options, maxRowBytes),
                 options.flag("header"),
@@ -25,20 +36,40 @@ public record CsvSettings(
                 options.list("nullstr"),
                 options.flag("allow_quoted_nulls"),
                 options.flag("null_padding").orElse(false),
-                options.flag("keep_empty_rows").orElse(false));
+                options.flag("keep_empty_rows").orElse(false),
+                SkipSettings.of(options).isPresent(),
+                options.flag("strict_mode").orElse(false),
+                options.list("force_not_null"),
+                false);
     }
 
     /** With what holds for all files if it holds for the first. */
     CsvSettings like(CsvLayout first) {
+        return with(first.dialect(), Optional.of(first.hasHeader()), notNull, hasTitles);
+    }
+
+    CsvSettings withTitles(boolean areLookedFor) {
+        return with(dialect, header, notNull, areLookedFor);
+    }
+
+    CsvSettings withNotNull(List<String> columns) {
+        return with(dialect, header, columns, hasTitles);
+    }
+
+    private CsvSettings with(Dialect dialect, Optional<Boolean> header, List<String> notNull, boolean hasTitles) {
         return new CsvSettings(
-                first.dialect(),
-                Optional.of(first.hasHeader()),
+                dialect,
+                header,
                 skip,
                 skipFooter,
                 names,
                 nulls,
                 quotedNulls,
                 nullPadding,
-                keepsEmptyRows);
+                keepsEmptyRows,
+                skipsBadRows,
+                trustsQuotes,
+                notNull,
+                hasTitles);
     }
 }

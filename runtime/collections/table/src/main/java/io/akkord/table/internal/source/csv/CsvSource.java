@@ -1,11 +1,9 @@
 package io.akkord.table.internal.source.csv;
 
-import io.akkord.api.Task;
 import io.akkord.table.format.CsvOptions;
 import io.akkord.table.format.Option;
-import io.akkord.table.internal.source.ConfiguredSource;
+import io.akkord.table.internal.source.FileSource;
 import io.akkord.table.internal.source.GivenOptions;
-import io.akkord.table.internal.source.TableSource;
 import io.akkord.table.internal.source.cell.Convention;
 import io.akkord.table.internal.source.cell.Typing;
 import io.akkord.table.internal.source.file.FileSet;
@@ -17,41 +15,35 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** A table of CSV or TSV files. */
-public record CsvSource(FileSet files, TextSettings text, CsvSettings settings, Typing typing, boolean allVarchar)
-        implements ConfiguredSource.Configurable {
+/**
+ * A table of CSV or TSV files.
+ *
+ * @param options all that were given, of which the listing reads those that only it needs
+ */
+public record CsvSource(
+        FileSet files, TextSettings text, CsvSettings settings, Typing typing, boolean allVarchar, List<Option> options)
+        implements FileSource {
     private static final int MAX_ROW_BYTES = 2 << 20;
 
     /** @param patterns files, folders or patterns; relative paths become absolute here */
-    public static TableSource of(List<String> patterns, CsvOptions options) {
-        return ConfiguredSource.of(withoutDetection(options), given -> {
-            if (!Dialect.longDelimiter(GivenOptions.of(options.given())).isEmpty()) {
-                given.additional(Dialect::longDelimiter);
-            }
+    public static CsvSource of(List<String> patterns, CsvOptions options) {
+        return GivenOptions.read(withoutDetection(options), given -> {
             TextSettings text = TextSettings.of(given, MAX_ROW_BYTES);
             CsvSettings settings = CsvSettings.of(given, text.maxRowBytes());
-            checkAdditional(given);
+            checkOthers(given);
             return new CsvSource(
                     FileSet.of(patterns, given),
                     text,
                     settings,
                     Typing.of(given, decimalMark(given)),
-                    given.flag("all_varchar").orElse(false));
+                    given.flag("all_varchar").orElse(false),
+                    given.all());
         });
     }
 
     @Override
-    public Task<TableSource.Listing> list(long partitionBytes) {
-        return Task.call(CsvSource::listCsv, this, partitionBytes);
-    }
-
-    public static TableSource.Listing listCsv(CsvSource source, long partitionBytes) throws IOException, SQLException {
-        return source.listWith(GivenOptions.none(), partitionBytes);
-    }
-
-    @Override
-    public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
-        return new TextListing(files, text, additional).list(new CsvSampler(this, additional), partitionBytes);
+    public Listing listNow(long partitionBytes) throws IOException, SQLException {
+        return new TextListing(files, text, GivenOptions.of(options)).list(new CsvSampler(this), partitionBytes);
     }
 
     /** With {@code auto_detect = false}, DuckDB's defaults take the place of the guesses. */
@@ -71,10 +63,10 @@ public record CsvSource(FileSet files, TextSettings text, CsvSettings settings, 
         return all.given();
     }
 
-    private static void checkAdditional(GivenOptions given) {
+    private static void checkOthers(GivenOptions given) {
         CommonOptions.check(given);
-        given.additional(CsvExtras::of);
-        given.additional(ColumnOptions::of);
+
+        ColumnOptions.of(given);
         given.refuseUnless(
                 "strict_mode",
                 "true|1",

@@ -16,7 +16,7 @@ final class DataRows implements Closeable {
     private final CsvScanner scanner;
     private final CsvSettings settings;
     private final CsvLayout layout;
-    private final CsvExtras extras;
+    private final boolean skipsBadRows;
     private final Pattern delimiter;
     private final boolean doubtsQuotes;
     private final int width;
@@ -27,11 +27,10 @@ final class DataRows implements Closeable {
     private long left = Long.MAX_VALUE;
     private long firstEmptyRow;
 
-    DataRows(TextFile file, CsvSettings settings, CsvExtras extras, CsvLayout layout, long from, long to)
-            throws IOException {
-        this.extras = extras;
-        this.delimiter = Pattern.compile(extras.between(layout.dialect()), Pattern.LITERAL);
-        this.doubtsQuotes = !extras.trustsQuotes() && layout.mayHaveStrayQuotes();
+    DataRows(TextFile file, CsvSettings settings, CsvLayout layout, long from, long to) throws IOException {
+        this.skipsBadRows = settings.skipsBadRows();
+        this.delimiter = Pattern.compile(layout.dialect().between(), Pattern.LITERAL);
+        this.doubtsQuotes = !settings.trustsQuotes() && layout.mayHaveStrayQuotes();
         this.settings = settings;
         this.layout = layout;
         this.width = layout.names().size();
@@ -42,7 +41,7 @@ final class DataRows implements Closeable {
         if (settings.skipFooter().orElse(0) > 0) {
             left = count(file) - settings.skipFooter().get();
         }
-        this.scanner = new CsvScanner(file.open(from, to), layout.dialect(), extras);
+        this.scanner = new CsvScanner(file.open(from, to), layout.dialect(), skipsBadRows);
     }
 
     /** Has the cells of the present row. */
@@ -88,7 +87,7 @@ final class DataRows implements Closeable {
     }
 
     private BadRow skippable(BadRow bad) {
-        if (!extras.skipsBadRows() || !bad.canBeSkipped()) {
+        if (!skipsBadRows || !bad.canBeSkipped()) {
             throw bad;
         }
         return bad;
@@ -184,13 +183,13 @@ final class DataRows implements Closeable {
                             .formatted(
                                     ColumnNames.quoted(scanner.text(width)),
                                     ColumnNames.shown(layout.names()),
-                                    extras.shown(layout.dialect())));
+                                    layout.dialect().shown()));
         }
     }
 
     private long count(TextFile file) throws IOException {
         long count = 0;
-        try (CsvScanner all = new CsvScanner(file.open(), layout.dialect(), extras)) {
+        try (CsvScanner all = new CsvScanner(file.open(), layout.dialect(), skipsBadRows)) {
             while (true) {
                 try {
                     if (!all.next()) {

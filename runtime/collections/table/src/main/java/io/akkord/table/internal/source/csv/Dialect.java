@@ -1,26 +1,35 @@
 package io.akkord.table.internal.source.csv;
 
 import io.akkord.table.internal.source.GivenOptions;
+import java.util.Optional;
 
 /**
  * The characters that make cells and rows of bytes; each is ASCII or {@link #NONE}.
  *
  * @param escape none if a quote is escaped by another one
  * @param trims whether spaces around a cell are no part of it
+ * @param longSeparator present if the separator is {@link #LONG}
  */
-public record Dialect(int separator, int quote, int escape, int comment, boolean trims, int maxRowBytes) {
+public record Dialect(
+        int separator,
+        int quote,
+        int escape,
+        int comment,
+        boolean trims,
+        int maxRowBytes,
+        Optional<String> longSeparator) {
     /** Equal to no byte. */
     static final int NONE = 256;
 
-    /** Stands for a separator of several bytes, which is in {@link CsvExtras}. It is equal to no byte either. */
+    /** Stands for a separator of several bytes. It is equal to no byte either. */
     static final int LONG = 512;
 
     static Dialect of(GivenOptions options, int maxRowBytes) {
-        String delimiter = longDelimiter(options);
+        Optional<String> delimiter = longSeparator(options);
         int separator = delimiter.isEmpty() ? character(options, "delim", NONE) : LONG;
         int quote = character(options, "quote", '"');
         int escape = character(options, "escape", NONE);
-        if (quote != NONE && (separator == quote || delimiter.indexOf(quote) >= 0)) {
+        if (quote != NONE && (separator == quote || delimiter.orElse("").indexOf(quote) >= 0)) {
             throw GivenOptions.wrong("delim", options.list("delim").getFirst(), "different from the quote character");
         }
         return new Dialect(
@@ -29,11 +38,22 @@ public record Dialect(int separator, int quote, int escape, int comment, boolean
                 escape == quote ? NONE : escape,
                 character(options, "comment", NONE),
                 options.flag("trim").orElse(true),
-                maxRowBytes);
+                maxRowBytes,
+                delimiter);
     }
 
     Dialect withSeparator(int other) {
-        return new Dialect(other, quote, escape, comment, trims, maxRowBytes);
+        return new Dialect(other, quote, escape, comment, trims, maxRowBytes, Optional.empty());
+    }
+
+    /** The text between two cells. */
+    String between() {
+        return longSeparator.orElseGet(() -> Character.toString(separator));
+    }
+
+    /** The same for a message. */
+    String shown() {
+        return between().replace("\t", "\\t");
     }
 
     /** The byte that is trimmed. */
@@ -45,12 +65,11 @@ public record Dialect(int separator, int quote, int escape, int comment, boolean
         return next == separator || next == '\n' || next == '\r';
     }
 
-    /** The given delimiter if it has several bytes, or else an empty text. */
-    static String longDelimiter(GivenOptions options) {
+    /** The given delimiter if it has several bytes. */
+    private static Optional<String> longSeparator(GivenOptions options) {
         return options.text("delim", "[^\r\n]{0,16}", "at most 16 characters without a line break")
                 .map(given -> given.replace("\\t", "\t"))
-                .filter(given -> !given.matches("\\p{ASCII}"))
-                .orElse("");
+                .filter(given -> !given.matches("\\p{ASCII}?"));
     }
 
     private static int character(GivenOptions options, String name, int otherwise) {

@@ -85,33 +85,32 @@ record Head(
     }
 
     /** With the separator that is given, or announced as Excel does it, or that gives most rows the same number of cells. */
-    static Head of(TextFile file, CsvSettings settings, CsvExtras extras) throws IOException {
-        return of(file::open, file.head(), file.stored().name(), settings, extras);
+    static Head of(TextFile file, CsvSettings settings) throws IOException {
+        return of(file::open, file.head(), file.stored().name(), settings);
     }
 
     /** @param text the first characters of the file */
-    static Head of(CsvOutput.Bytes file, String text, String name, CsvSettings settings, CsvExtras extras)
-            throws IOException {
+    static Head of(CsvOutput.Bytes file, String text, String name, CsvSettings settings) throws IOException {
         Matcher announced = ANNOUNCED.matcher(text);
         int skip = Math.max(settings.skip().orElse(0), announced.lookingAt() ? 1 : 0);
         Dialect given = settings.dialect();
         if (given.separator() != Dialect.NONE) {
-            return read(file, given, extras, skip);
+            return read(file, given, settings.skipsBadRows(), skip);
         }
         if (announced.lookingAt()) {
-            return read(file, given.withSeparator(announced.group(1).charAt(0)), extras, skip);
+            return read(file, given.withSeparator(announced.group(1).charAt(0)), settings.skipsBadRows(), skip);
         }
         if (given.quote() == '"'
                 && skip == 0
                 && NAMES_BETWEEN_SPACES.matcher(text).lookingAt()) {
-            return read(file, given.withSeparator(' '), extras, skip);
+            return read(file, given.withSeparator(' '), settings.skipsBadRows(), skip);
         }
         char usual = StorageAccess.INSTANCE.withoutEnding(name).matches("(?i).*\\.(tsv|tab)") ? '\t' : ',';
         List<Head> heads = new ArrayList<>();
         for (int i = 0; i < SEPARATORS.length(); i++) {
             char separator = SEPARATORS.charAt(i);
             if (separator == usual || text.indexOf(separator) >= 0) {
-                heads.add(read(file, given.withSeparator(separator), extras, skip));
+                heads.add(read(file, given.withSeparator(separator), settings.skipsBadRows(), skip));
             }
         }
         return Collections.max(
@@ -156,10 +155,10 @@ record Head(
                 : 0;
     }
 
-    private static Head read(CsvOutput.Bytes file, Dialect dialect, CsvExtras extras, int skip) throws IOException {
+    private static Head read(CsvOutput.Bytes file, Dialect dialect, boolean skipsBadRows, int skip) throws IOException {
         List<Row> rows = new ArrayList<>();
         boolean hasRowOfNulls = false;
-        CsvScanner scanner = new CsvScanner(file.open(), dialect, extras);
+        CsvScanner scanner = new CsvScanner(file.open(), dialect, skipsBadRows);
         try (scanner) {
             int badRows = 0;
             while (needsMore(rows.size(), scanner.offset()) && badRows < MOST_BAD_ROWS) {
@@ -174,7 +173,7 @@ record Head(
                         hasRowOfNulls |= row.width() == rows.getFirst().width();
                     }
                 } catch (BadRow bad) {
-                    if (!extras.skipsBadRows()) {
+                    if (!skipsBadRows) {
                         throw bad;
                     }
                     if (rows.isEmpty() && scanner.row() >= skip) {

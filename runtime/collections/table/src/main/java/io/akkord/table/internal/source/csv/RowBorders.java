@@ -19,8 +19,8 @@ final class RowBorders {
         ANY_QUOTE
     }
 
-    RowBorders(ByteScan scan, Dialect dialect, String longDelimiter) {
-        this.longDelimiter = longDelimiter;
+    RowBorders(ByteScan scan, Dialect dialect) {
+        this.longDelimiter = dialect.longSeparator().orElse("");
         this.scan = scan;
         this.dialect = dialect;
     }

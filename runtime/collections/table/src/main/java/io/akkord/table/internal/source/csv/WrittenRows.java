@@ -36,7 +36,7 @@ final class WrittenRows {
     /** @param texts the columns of text */
     WrittenRows(Dialect dialect, BitSet texts) {
         this.dialect = dialect;
-        this.delimiter = Pattern.compile(CsvExtras.NONE.between(dialect), Pattern.LITERAL);
+        this.delimiter = Pattern.compile(dialect.between(), Pattern.LITERAL);
         this.texts = texts.stream().toArray();
         this.guesses =
                 texts.stream().mapToObj(column -> Typing.OPEN.among(Typing.ALL)).toList();
@@ -91,7 +91,7 @@ final class WrittenRows {
 
     private void add(CsvOutput.Bytes piece, boolean onlyHead) throws IOException {
         CsvPrinter printer = new CsvPrinter(head, dialect, false);
-        try (CsvScanner row = new CsvScanner(piece.open(), dialect, CsvExtras.NONE)) {
+        try (CsvScanner row = new CsvScanner(piece.open(), dialect, false)) {
             while ((!onlyHead || Head.needsMore(headRows, head.size())) && row.next()) {
                 width = row.cells();
                 boolean isNulls =

@@ -23,7 +23,7 @@ public record FileSet(List<String> patterns, boolean unionByName, boolean hivePa
         }
         List<String> absolute = patterns.stream().map(Storage::absolute).toList();
         PathOptions paths = PathOptions.of(options);
-        paths.keepIn(options, absolute);
+
         return new FileSet(
                 absolute,
                 options.flag("union_by_name").orElse(false),

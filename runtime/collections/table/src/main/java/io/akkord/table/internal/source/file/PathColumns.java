@@ -36,10 +36,10 @@ public final class PathColumns {
     private final PathOptions options;
 
     /** @param inFiles columns that the files have themselves; a folder of such a name adds nothing */
-    public PathColumns(FileSet set, GivenOptions additional, ListedFiles listed, List<Column> inFiles) {
+    public PathColumns(FileSet set, GivenOptions chosen, ListedFiles listed, List<Column> inFiles) {
         List<StoredFile> files = listed.files();
         guesses.addAll(listed.guesses());
-        this.options = PathOptions.of(additional);
+        this.options = PathOptions.of(chosen);
         String filename = options.filename().orElse(PathOptions.FILENAME);
         Set<String> taken =
                 inFiles.stream().map(column -> ColumnNames.key(column.name())).collect(Collectors.toSet());

@@ -42,19 +42,6 @@ record PathOptions(List<Column> types, boolean autocasts, boolean includesSpelle
         return new PathOptions(types, options.flag(AUTOCAST).orElse(true), includesSpelled, filename);
     }
 
-    /** Sends options to the worker only where they make a difference, so that other queries keep their content. */
-    void keepIn(GivenOptions options, List<String> patterns) {
-        options.keep(TYPES);
-        options.keep(AUTOCAST);
-        if (!filename.orElse(FILENAME).equals(FILENAME)) {
-            options.keep(FILENAME);
-        }
-        String first = patterns.get(0).replaceFirst("(?s)[^/]*[*?].*", "");
-        if (includesSpelled && first.contains("=")) {
-            options.keep(PARTITIONING);
-        }
-    }
-
     Optional<String> typeOf(String key) {
         return types.stream()
                 .filter(given -> given.name().equalsIgnoreCase(key))

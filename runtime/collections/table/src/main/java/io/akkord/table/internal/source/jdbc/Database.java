@@ -23,7 +23,7 @@ import java.util.Properties;
 public record Database(
         String url, Optional<String> user, Optional<String> passwordVariable, Optional<String> passwordFile) {
     /** Is done with a connection. */
-    interface Work<T> {
+    public interface Work<T> {
         T with(Connection connection) throws SQLException, IOException;
     }
 
@@ -43,7 +43,7 @@ public record Database(
     }
 
     /** In a transaction that changes nothing; only in one does PostgreSQL send its rows little by little. */
-    <T> T read(Work<T> work) throws IOException {
+    public <T> T read(Work<T> work) throws IOException {
         try {
             Surroundings.read("the database", () -> "running a query", () -> true);
         } catch (IOException e) {

@@ -31,7 +31,8 @@ import java.util.regex.Pattern;
  * @param exactTypeName is the database's own name of the type
  * @param isOpenDecimal whether the database declares no precision, or one that the engine does not have
  */
-record JdbcColumn(int index, Column column, Optional<CellType> cell, String exactTypeName, boolean isOpenDecimal) {
+public record JdbcColumn(
+        int index, Column column, Optional<CellType> cell, String exactTypeName, boolean isOpenDecimal) {
     static final int MAX_PRECISION = 38;
 
     /** Of a decimal for which the database names none; PostgreSQL's averages have up to so many. */

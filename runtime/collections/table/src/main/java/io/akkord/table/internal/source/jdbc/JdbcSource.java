@@ -94,13 +94,7 @@ public record JdbcSource(Database database, String query, Split split) {
                 connection -> new DeclaredTypes(connection, source.query).of(source.columns(connection), measures));
     }
 
-    /** Knows only the types that the metadata of JDBC tells. Graphs of earlier releases call it. */
-    public static List<Column> describeQuery(JdbcSource source) throws IOException {
-        return source.database.read(connection ->
-                source.columns(connection).stream().map(JdbcColumn::column).toList());
-    }
-
-    private List<JdbcColumn> columns(Connection connection) throws SQLException {
+    public List<JdbcColumn> columns(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet none = statement.executeQuery(withoutRows(query))) {
             return JdbcColumn.of(none.getMetaData());

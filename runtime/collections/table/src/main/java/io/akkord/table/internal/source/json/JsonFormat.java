@@ -1,20 +1,32 @@
 package io.akkord.table.internal.source.json;
 
+import com.fasterxml.jackson.core.JsonParser;
+import io.akkord.table.internal.source.staging.ColumnBuffer;
 import io.akkord.table.internal.source.staging.Encoding;
 import io.akkord.table.internal.source.text.ByteScan;
 import io.akkord.table.internal.source.text.RowFormat;
 import io.akkord.table.internal.source.text.RowOutput;
 import io.akkord.table.internal.source.text.TextFile;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Describes the files of a table. A field that the table lacks is an error, unless the last shape is {@link Shape#OTHER_FIELDS}. */
-public record JsonFormat(List<Shape> shapes, int maxRowBytes) implements RowFormat {
+/**
+ * Describes the files of a table, and reads them.
+ *
+ * @param allowsOtherFields whether a field that the table lacks is passed over instead of being an error
+ */
+public record JsonFormat(JsonSettings settings, List<Shape> shapes, boolean allowsOtherFields) implements RowFormat {
+
+    /** @param buffer none if the column is not looked at */
+    private record Field(ValueReader reader, @Nullable ColumnBuffer buffer) {}
+
     @Override
     public List<Encoding> encodings() {
-        return columns().stream().map(Shape::encoding).toList();
+        return shapes.stream().map(Shape::encoding).toList();
     }
 
     @Override
@@ -35,24 +47,60 @@ public record JsonFormat(List<Shape> shapes, int maxRowBytes) implements RowForm
 
     @Override
     public long read(TextFile file, long from, long to, RowOutput out) throws IOException {
-        return new JsonReader(this, JsonExtras.NONE).read(file, from, to, out);
+        JsonRows rows = new JsonRows(settings, out);
+        Map<String, Field> fields = fields(rows, out);
+
+        rows.read(file, from, to, new JsonRows.Visitor() {
+            @Override
+            public void field(String name, JsonParser value) throws IOException {
+                Field field = fields.get(name);
+                if (field != null && field.buffer != null) {
+                    field.reader.read(value, field.buffer);
+                    return;
+                }
+                if (field == null && name.equals(JsonRows.VALUE) && !name.equals(value.currentName())) {
+                    throw rows.noObject();
+                }
+                if (field == null && !allowsOtherFields) {
+                    rows.skipUnknown(name, name, "no sampled row has this field");
+                }
+                value.skipChildren();
+            }
+
+            @Override
+            public boolean endRow() throws IOException {
+                out.endRow();
+                return true;
+            }
+
+            @Override
+            public boolean canUndo() {
+                return true;
+            }
+        });
+        return rows.count();
+    }
+
+    private Map<String, Field> fields(JsonRows rows, RowOutput out) {
+        Map<String, Field> fields = new HashMap<>();
+
+        for (int i = 0; i < shapes.size(); i++) {
+            Shape shape = shapes.get(i);
+            ValueReader reader =
+                    new ValueReader(shape, shape.name(), rows, out.column(i).isPresent());
+            fields.put(
+                    shape.name(),
+                    new Field(
+                            reader,
+                            settings.skipsBadRows()
+                                    ? out.checkedColumn(i)
+                                    : out.column(i).orElse(null)));
+        }
+        return fields;
     }
 
     @Override
     public Optional<RowFormat> ignoringUnknownColumns() {
-        return allowsOtherFields() ? Optional.empty() : Optional.of(withOtherFields());
-    }
-
-    JsonFormat withOtherFields() {
-        return new JsonFormat(
-                Stream.concat(columns().stream(), Stream.of(Shape.OTHER_FIELDS)).toList(), maxRowBytes);
-    }
-
-    boolean allowsOtherFields() {
-        return shapes.contains(Shape.OTHER_FIELDS);
-    }
-
-    List<Shape> columns() {
-        return allowsOtherFields() ? shapes.subList(0, shapes.size() - 1) : shapes;
+        return allowsOtherFields ? Optional.empty() : Optional.of(new JsonFormat(settings, shapes, true));
     }
 }

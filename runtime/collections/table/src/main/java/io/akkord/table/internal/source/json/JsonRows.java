@@ -44,7 +44,7 @@ final class JsonRows {
     }
 
     private final int maxRowBytes;
-    private final JsonExtras extras;
+    private final JsonSettings settings;
     private final SkipListener listener;
     private final boolean isOneValue;
     private boolean needsObjects;
@@ -53,12 +53,12 @@ final class JsonRows {
     private long fetched;
     private long fetchedBeforeRow;
 
-    JsonRows(int maxRowBytes, JsonExtras extras, SkipListener listener) {
-        this.extras = extras;
+    JsonRows(JsonSettings settings, SkipListener listener) {
+        this.settings = settings;
         this.listener = listener;
-        this.isOneValue = !extras.records().orElse(true);
-        this.needsObjects = extras.records().orElse(false);
-        this.maxRowBytes = maxRowBytes;
+        this.isOneValue = !settings.records().orElse(true);
+        this.needsObjects = settings.records().orElse(false);
+        this.maxRowBytes = settings.maxRowBytes();
     }
 
     /** A number that differs for each row, also within a line. */
@@ -68,7 +68,7 @@ final class JsonRows {
 
     /** Passes over a field for which the table has no place if errors are ignored, and else fails. */
     void skipUnknown(String field, String column, String problem) {
-        if (!extras.skipsBadRows()) {
+        if (!settings.skipsBadRows()) {
             throw ValueReader.unforeseen(BadRow.Kind.FATAL, this, column, problem);
         }
         listener.skippedField(field);
@@ -86,7 +86,7 @@ final class JsonRows {
 
     void read(TextFile file, long from, long to, Visitor visitor) throws IOException {
         try (InputStream text = file.open(from, to)) {
-            if (extras.skipsBadRows() && hasLines(file)) {
+            if (settings.skipsBadRows() && hasLines(file)) {
                 needsObjects |=
                         !isOneValue && LINE_WITH_OBJECT.matcher(file.head()).find();
                 readLines(new ByteLines(text, maxRowBytes), visitor);
@@ -95,7 +95,7 @@ final class JsonRows {
             try {
                 readValues(text, visitor);
             } catch (BadRow bad) {
-                throw extras.skipsBadRows() && bad.canBeSkipped()
+                throw settings.skipsBadRows() && bad.canBeSkipped()
                         ? bad.fatal("such a row can only be skipped in JSON Lines; if the file has that"
                                 + " format, set format = 'newline_delimited'")
                         : bad;
@@ -105,11 +105,11 @@ final class JsonRows {
 
     /** Only the start of the file counts, so that all its pieces are read alike. */
     private boolean hasLines(TextFile file) throws IOException {
-        return extras.layout() == JsonExtras.Layout.AUTO
+        return settings.layout() == JsonSettings.Layout.AUTO
                 ? !ARRAY.matcher(file.head()).lookingAt()
                         && !OBJECT_OVER_LINES.matcher(file.head()).find()
                         && !firstValueSpansLines(file.head())
-                : extras.layout() == JsonExtras.Layout.NEWLINE_DELIMITED;
+                : settings.layout() == JsonSettings.Layout.NEWLINE_DELIMITED;
     }
 
     /** The head may end inside the value. A broken line of JSON Lines, however, fails within the next two lines. */
@@ -151,11 +151,11 @@ final class JsonRows {
     }
 
     private boolean startsArray(@Nullable JsonToken first) {
-        boolean isGiven = extras.layout() == JsonExtras.Layout.ARRAY;
+        boolean isGiven = settings.layout() == JsonSettings.Layout.ARRAY;
         if (isGiven && first != null && first != JsonToken.START_ARRAY) {
             throw new BadRow(BadRow.Kind.FATAL, 1, "the file is not an array; leave out format = 'array'");
         }
-        return first == JsonToken.START_ARRAY && (isGiven || extras.layout() == JsonExtras.Layout.AUTO);
+        return first == JsonToken.START_ARRAY && (isGiven || settings.layout() == JsonSettings.Layout.AUTO);
     }
 
     private boolean readOrSkip(JsonParser parser, int depth, Visitor visitor) throws IOException {
@@ -163,7 +163,7 @@ final class JsonRows {
             readRow(parser, visitor);
             return true;
         } catch (BadRow bad) {
-            if (!extras.skipsBadRows() || !bad.canBeSkipped() || fetched - fetchedBeforeRow > maxRowBytes) {
+            if (!settings.skipsBadRows() || !bad.canBeSkipped() || fetched - fetchedBeforeRow > maxRowBytes) {
                 throw bad;
             }
             while (parser.getParsingContext().getNestingDepth() > depth) {

@@ -30,19 +30,18 @@ import java.util.stream.IntStream;
 /** Makes a column of each field that a sampled row has, or whose type is given. */
 final class JsonSampler implements Sampler {
     private final Typing typing;
-    private final int maxRowBytes;
-    private final JsonExtras extras;
+
+    private final JsonSettings settings;
     private final Map<String, Shape> nested = new HashMap<>();
     private final Set<String> onceEmpty = new HashSet<>();
     private final ShapeGuess.Context context;
     private final Map<String, ShapeGuess> fields = new LinkedHashMap<>();
 
-    JsonSampler(Typing typing, int maxRowBytes, GivenOptions additional) {
+    JsonSampler(Typing typing, int maxRowBytes, GivenOptions options) {
         this.typing = typing;
-        this.maxRowBytes = maxRowBytes;
-        this.extras = JsonExtras.of(additional);
-        this.context =
-                new ShapeGuess.Context(typing, ShapeOptions.of(additional), new AtomicInteger(ColumnNames.LIMIT));
+
+        this.settings = JsonSettings.of(options, maxRowBytes);
+        this.context = new ShapeGuess.Context(typing, ShapeOptions.of(options), new AtomicInteger(ColumnNames.LIMIT));
         for (Shape column : context.options().columns()) {
             ShapeGuess guess = newGuess(column.name());
             guess.setType(column.format().type());
@@ -51,7 +50,7 @@ final class JsonSampler implements Sampler {
                 nested.put(column.name(), column);
             }
         }
-        if (!extras.records().orElse(true) && !Set.of(JsonRows.VALUE).containsAll(fields.keySet())) {
+        if (!settings.records().orElse(true) && !Set.of(JsonRows.VALUE).containsAll(fields.keySet())) {
             throw GivenOptions.wrong(
                     "columns", String.join(", ", fields.keySet()), "the one column json where records is false");
         }
@@ -81,7 +80,7 @@ final class JsonSampler implements Sampler {
     }
 
     private Extent read(TextFile file, Extent limit, Predicate<String> wanted) throws IOException {
-        JsonRows rows = new JsonRows(maxRowBytes, extras, SkipListener.NONE);
+        JsonRows rows = new JsonRows(settings, SkipListener.NONE);
         rows.read(file, 0, file.stored().size(), new JsonRows.Visitor() {
             @Override
             public void field(String name, JsonParser value) throws IOException {
@@ -131,14 +130,12 @@ final class JsonSampler implements Sampler {
             guesses.add("the strings of " + ColumnNames.shown(converted)
                     + " are read as dates, times or numbers; to override, set types");
         }
-        JsonFormat format = new JsonFormat(shapes, maxRowBytes);
-        if (isComplete || !context.options().columns().isEmpty()) {
-            format = format.withOtherFields();
-        } else {
+        boolean allowsOtherFields = isComplete || !context.options().columns().isEmpty();
+        if (!allowsOtherFields) {
             guesses.add("the columns are the fields of the sampled rows; to override, set sample_size = -1");
         }
         return new Guess(
-                extras.equals(JsonExtras.NONE) ? format : new JsonReader(format, extras),
+                new JsonFormat(settings, shapes, allowsOtherFields),
                 new TableFacts(
                         label,
                         columns(shapes),
@@ -149,7 +146,7 @@ final class JsonSampler implements Sampler {
     }
 
     private ShapeGuess newGuess(String name) {
-        ShapeGuess guess = new ShapeGuess(context, true, extras.records().orElse(true) ? 1 : 0);
+        ShapeGuess guess = new ShapeGuess(context, true, settings.records().orElse(true) ? 1 : 0);
         typing.givenType(name).ifPresent(guess::setType);
         return guess;
     }

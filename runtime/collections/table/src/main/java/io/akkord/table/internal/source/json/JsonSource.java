@@ -1,10 +1,9 @@
 package io.akkord.table.internal.source.json;
 
-import io.akkord.api.Task;
 import io.akkord.table.format.JsonOptions;
-import io.akkord.table.internal.source.ConfiguredSource;
+import io.akkord.table.format.Option;
+import io.akkord.table.internal.source.FileSource;
 import io.akkord.table.internal.source.GivenOptions;
-import io.akkord.table.internal.source.TableSource;
 import io.akkord.table.internal.source.cell.Convention;
 import io.akkord.table.internal.source.cell.Typing;
 import io.akkord.table.internal.source.file.FileSet;
@@ -16,24 +15,29 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** A table of JSON files, each one array of rows, or rows one after the other. */
-public record JsonSource(FileSet files, TextSettings text, Typing typing) implements ConfiguredSource.Configurable {
+/**
+ * A table of JSON files, each one array of rows, or rows one after the other.
+ *
+ * @param options all that were given, of which the listing reads those that only it needs
+ */
+public record JsonSource(FileSet files, TextSettings text, Typing typing, List<Option> options) implements FileSource {
     private static final int MAX_ROW_BYTES = 16 << 20;
 
     /** @param patterns files, folders or patterns; relative paths become absolute here */
-    public static TableSource of(List<String> patterns, JsonOptions options) {
-        return ConfiguredSource.of(options.given(), given -> {
-            checkAdditional(given);
+    public static JsonSource of(List<String> patterns, JsonOptions options) {
+        return GivenOptions.read(options.given(), given -> {
+            checkOthers(given);
             return new JsonSource(
                     FileSet.of(patterns, given),
                     TextSettings.of(given, MAX_ROW_BYTES),
-                    Typing.of(given, Optional.of(Convention.DECIMAL_POINT)));
+                    Typing.of(given, Optional.of(Convention.DECIMAL_POINT)),
+                    given.all());
         });
     }
 
-    private static void checkAdditional(GivenOptions given) {
+    private static void checkOthers(GivenOptions given) {
         CommonOptions.check(given);
-        given.additional(JsonExtras::of);
+        JsonSettings.of(given, MAX_ROW_BYTES);
         given.refuseUnless(
                 "convert_strings_to_integers",
                 "false|0",
@@ -49,18 +53,9 @@ public record JsonSource(FileSet files, TextSettings text, Typing typing) implem
     }
 
     @Override
-    public Task<TableSource.Listing> list(long partitionBytes) {
-        return Task.call(JsonSource::listJson, this, partitionBytes);
-    }
-
-    public static TableSource.Listing listJson(JsonSource source, long partitionBytes)
-            throws IOException, SQLException {
-        return source.listWith(GivenOptions.none(), partitionBytes);
-    }
-
-    @Override
-    public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
-        return new TextListing(files, text, additional)
-                .list(new JsonSampler(typing, text.maxRowBytes(), additional), partitionBytes);
+    public Listing listNow(long partitionBytes) throws IOException, SQLException {
+        GivenOptions given = GivenOptions.of(options);
+        return new TextListing(files, text, given)
+                .list(new JsonSampler(typing, text.maxRowBytes(), given), partitionBytes);
     }
 }

@@ -13,8 +13,6 @@ import java.util.List;
  * @param parts the fields of an object, or the one shape of the elements of an array
  */
 public record Shape(String name, Kind kind, CellFormat format, List<Shape> parts) {
-    /** Stands after the shapes of the columns if other fields are passed over. */
-    static final Shape OTHER_FIELDS = new Shape("\0other fields", Kind.ANY, CellFormat.TEXT, List.of());
 
     public enum Kind {
         SCALAR,

@@ -1,13 +1,11 @@
 package io.akkord.table.internal.source.parquet;
 
-import io.akkord.api.Task;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.engine.Workspace;
-import io.akkord.table.internal.source.ConfiguredSource;
-import io.akkord.table.internal.source.GivenOptions;
+import io.akkord.table.internal.source.FileSource;
 import io.akkord.table.internal.source.TableFacts;
 import io.akkord.table.internal.source.file.FileSet;
 import io.akkord.table.internal.source.file.PartitionPacking;
@@ -23,7 +21,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The table of {@code parquet_metadata} or a function like it. Only footers are fetched, and the engine describes copies of them. */
-public record FooterSource(String function, FileSet files) implements ConfiguredSource.Configurable {
+public record FooterSource(String function, FileSet files) implements FileSource {
 
     public static final Set<String> FUNCTIONS =
             Set.of("parquet_metadata", "parquet_schema", "parquet_file_metadata", "parquet_kv_metadata");
@@ -42,12 +40,7 @@ public record FooterSource(String function, FileSet files) implements Configured
     }
 
     @Override
-    public Task<Listing> list(long partitionBytes) {
-        return new ConfiguredSource(this, List.of()).list(partitionBytes);
-    }
-
-    @Override
-    public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
+    public Listing listNow(long partitionBytes) throws IOException, SQLException {
         List<StoredFile> stored = files.list(Storage.guarded()).files();
         try (Workspace workspace = Workspace.open()) {
             String first = select(function, stored.get(0), workspace);

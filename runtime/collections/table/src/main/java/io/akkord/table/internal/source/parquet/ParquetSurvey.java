@@ -96,7 +96,7 @@ final class ParquetSurvey {
                 List.copyOf(guesses));
     }
 
-    /** Clients of release 0.2 know only {@link ParquetPartition}, which also spares a task the footers of local files. */
+    /** Prefers {@link ParquetPartition}, which spares a task the footers of local files. */
     List<Partition> partitions(List<TableField> fields, PathColumns paths) {
         boolean isPlain = !hasBrotli && !needsInt96Check && schema.needsOnlyCasts();
         List<Integer> all = IntStream.range(0, fields.size()).boxed().toList();

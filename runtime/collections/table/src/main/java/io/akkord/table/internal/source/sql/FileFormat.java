@@ -136,7 +136,7 @@ enum FileFormat {
         if (binary.isPresent()) {
             return binary.get();
         }
-        String head = new TextFile(file, "ISO-8859-1").head();
+        String head = new TextFile(file, Optional.of("ISO-8859-1")).head();
         return START_OF_JSON.matcher(head).lookingAt() ? JSON : CSV;
     }
 }

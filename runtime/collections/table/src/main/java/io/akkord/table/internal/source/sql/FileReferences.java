@@ -22,43 +22,25 @@ public record FileReferences(String sql, List<Named> tables) {
     /** @param name as it is in the query, without quotes */
     public record Named(String name, TableSource source) {}
 
-    /** The task of {@link #resolve}, with the working directory of this process. */
+    /** The task of {@link #resolveUnder}, with the working directory of this process. */
     public static Task<FileReferences> in(
             String sql, Collection<String> knownTables, List<String> virtualColumns, List<Binding> settings) {
-        List<String> known = knownTables.stream().sorted().toList();
-        if (!settings.isEmpty()) {
-            return Task.call(
-                    FileReferences::resolveUnder,
-                    sql,
-                    Storage.absolute("."),
-                    known,
-                    List.copyOf(virtualColumns),
-                    List.copyOf(settings));
-        }
-        return virtualColumns.isEmpty()
-                ? Task.call(FileReferences::resolve, sql, Storage.absolute("."), known)
-                : Task.call(
-                        FileReferences::resolveWith, sql, Storage.absolute("."), known, List.copyOf(virtualColumns));
+        return Task.call(
+                FileReferences::resolveUnder,
+                sql,
+                Storage.absolute("."),
+                knownTables.stream().sorted().toList(),
+                List.copyOf(virtualColumns),
+                List.copyOf(settings));
     }
 
     /**
      * @param directory where relative paths begin
      * @param knownTables names that are no files, whatever they look like
+     * @param virtualColumns those of {@link VirtualColumns} that the files do not have themselves
+     * @param settings the time zone and the macros, for expressions in the names of files
      * @throws TableException unless the text is one query, with options that are known
      */
-    public static FileReferences resolve(String sql, String directory, List<String> knownTables)
-            throws IOException, SQLException {
-        return resolveWith(sql, directory, knownTables, List.of());
-    }
-
-    /** @param virtualColumns those of {@link VirtualColumns} that the files do not have themselves */
-    public static FileReferences resolveWith(
-            String sql, String directory, List<String> knownTables, List<String> virtualColumns)
-            throws IOException, SQLException {
-        return resolveUnder(sql, directory, knownTables, virtualColumns, List.of());
-    }
-
-    /** @param settings the time zone and the macros, for expressions in the names of files */
     public static FileReferences resolveUnder(
             String sql, String directory, List<String> knownTables, List<String> virtualColumns, List<Binding> settings)
             throws IOException, SQLException {

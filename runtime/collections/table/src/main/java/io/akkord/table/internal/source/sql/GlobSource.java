@@ -1,10 +1,8 @@
 package io.akkord.table.internal.source.sql;
 
-import io.akkord.api.Task;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.table.internal.source.ConfiguredSource;
-import io.akkord.table.internal.source.GivenOptions;
+import io.akkord.table.internal.source.FileSource;
 import io.akkord.table.internal.source.TableFacts;
 import io.akkord.table.internal.source.file.FileSet;
 import io.akkord.table.internal.value.GivenRows;
@@ -15,19 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The table of {@code glob}: a row for each file that a pattern matches. Unlike for reading, a folder does not stand for its files. */
-public record GlobSource(List<String> patterns) implements ConfiguredSource.Configurable {
+public record GlobSource(List<String> patterns) implements FileSource {
 
     private static final List<Column> COLUMNS = List.of(new Column("file", "VARCHAR"));
 
     private record Match(String file) {}
 
     @Override
-    public Task<Listing> list(long partitionBytes) {
-        return new ConfiguredSource(this, List.of()).list(partitionBytes);
-    }
-
-    @Override
-    public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException {
+    public Listing listNow(long partitionBytes) throws IOException {
         List<Match> matches = new ArrayList<>();
         for (String pattern : patterns) {
             files(pattern).stream()

@@ -7,10 +7,10 @@ import java.util.Optional;
 public final class CommonOptions {
     private CommonOptions() {}
 
-    /** Checks them on the client, and keeps those that the worker needs. */
+    /** Checks them on the client. */
     public static void check(GivenOptions options) {
-        options.additional(SkipSettings::of);
-        options.additional(CommonOptions::sampledFiles);
+        SkipSettings.of(options);
+        sampledFiles(options);
         // The first bytes of a file tell its compression.
         options.text(
                 "compression",

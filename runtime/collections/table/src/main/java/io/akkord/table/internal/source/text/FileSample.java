@@ -16,6 +16,8 @@ final class FileSample {
     private static final int USUAL_FILES = 32;
     private static final int FILES_OF_REMOTE_PARTITIONS = 12;
     private static final long SAMPLED_BYTES = 4 << 20;
+
+    private static final long SAMPLED_ROWS = 20_000;
     private static final long BYTES_FOR_EMPTY_COLUMNS = 16 << 20;
     private static final int MOST_PREFETCHED = 512 << 10;
 
@@ -61,7 +63,7 @@ final class FileSample {
                         .toList(),
                 prefetched,
                 this::sample);
-        if (settings.hasDefaultSample()) {
+        if (settings.sampleRows().isEmpty()) {
             searchEmptyColumns();
         }
         return count == files.size() && unfinished.isEmpty();
@@ -84,9 +86,9 @@ final class FileSample {
 
     /** What one file leaves of its share, the next ones get. */
     private void sample(TextFile file) throws IOException {
-        long mostBytes = settings.hasDefaultSample() ? SAMPLED_BYTES : Long.MAX_VALUE;
-        Sampler.Extent share =
-                new Sampler.Extent((settings.sampleRows() - rows) / filesLeft, (mostBytes - bytes) / filesLeft);
+        long mostBytes = settings.sampleRows().isEmpty() ? SAMPLED_BYTES : Long.MAX_VALUE;
+        Sampler.Extent share = new Sampler.Extent(
+                (settings.sampleRows().orElse(SAMPLED_ROWS) - rows) / filesLeft, (mostBytes - bytes) / filesLeft);
         filesLeft--;
         try {
             Sampler.Extent read = sampler.sample(file, share);

@@ -1,6 +1,7 @@
 package io.akkord.table.internal.source.text;
 
 import io.akkord.formats.text.StoredText;
+import io.akkord.formats.text.TextEncoding;
 import io.akkord.formats.text.UnreadableText;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -21,19 +22,15 @@ public final class TextFile {
     private final StoredText text;
 
     /** @param encoding empty for UTF-8 */
-    public TextFile(StoredFile stored, String encoding) throws IOException {
+    public TextFile(StoredFile stored, Optional<String> encoding) throws IOException {
         this(Storage.guarded(), stored, encoding, 0);
     }
 
-    TextFile(Storage storage, StoredFile stored, String encoding, int prefetched) throws IOException {
+    TextFile(Storage storage, StoredFile stored, Optional<String> encoding, int prefetched) throws IOException {
         this.storage = storage;
         this.stored = stored;
         try {
-            this.text = new StoredText(
-                    storage,
-                    stored,
-                    encoding.isEmpty() ? Optional.empty() : Optional.of(Charset.forName(encoding)),
-                    prefetched);
+            this.text = new StoredText(storage, stored, encoding.map(TextEncoding::charsetNamed), prefetched);
         } catch (UnreadableText e) {
             throw new TableException(e.describe(FileSet.shown(stored), ADVICE));
         }

@@ -23,6 +23,7 @@ import java.io.InputStreamReader;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Lists a table of text files: samples a few of them, and cuts all by their sizes. For one thread. */
@@ -31,10 +32,10 @@ public final class TextListing {
 
     private final FileSet set;
     private final TextSettings settings;
-    private final GivenOptions additional;
+    private final GivenOptions options;
 
-    public TextListing(FileSet set, TextSettings settings, GivenOptions additional) {
-        this.additional = additional;
+    public TextListing(FileSet set, TextSettings settings, GivenOptions options) {
+        this.options = options;
         this.set = set;
         this.settings = settings;
     }
@@ -56,7 +57,7 @@ public final class TextListing {
                             ? " is empty: it has no rows and no column names"
                             : " has " + ColumnNames.TOO_MANY));
         }
-        PathColumns paths = new PathColumns(set, additional, listed, own.columns());
+        PathColumns paths = new PathColumns(set, options, listed, own.columns());
         Set<StoredFile> cuttable = sample.cuttable(
                 files.stream().filter(file -> file.size() > partitionBytes).toList(), guess.format());
         List<Piece> pieces = new ArrayList<>();
@@ -88,15 +89,15 @@ public final class TextListing {
     }
 
     private int sampledFiles(List<StoredFile> files) {
-        boolean readsAll = settings.sampleRows() == Long.MAX_VALUE || set.unionByName();
+        boolean readsAll = settings.sampleRows().equals(Optional.of(Long.MAX_VALUE)) || set.unionByName();
         return readsAll
                 ? Integer.MAX_VALUE
-                : CommonOptions.sampledFiles(additional).orElse(FileSample.usualCount(files));
+                : CommonOptions.sampledFiles(options).orElse(FileSample.usualCount(files));
     }
 
     private Partition partition(RowFormat format, List<Piece> pieces) {
         TextPartition text = new TextPartition(format, settings.encoding(), pieces);
-        return SkipSettings.of(additional)
+        return SkipSettings.of(options)
                 .<Partition>map(skips -> new SkippingPartition(text, skips))
                 .orElse(text);
     }

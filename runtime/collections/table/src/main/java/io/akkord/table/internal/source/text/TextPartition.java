@@ -16,9 +16,10 @@ import java.util.stream.Stream;
 /**
  * Text files, or a range of one.
  *
+ * @param encoding as in {@link TextSettings}
  * @param pieces in bytes; neighbours move their common end to the same start of a row
  */
-public record TextPartition(RowFormat format, String encoding, List<Piece> pieces) implements Partition {
+public record TextPartition(RowFormat format, Optional<String> encoding, List<Piece> pieces) implements Partition {
     @Override
     public String open(Workspace workspace, List<Column> columns, Set<Integer> needed) throws IOException {
         try (StagedRows staged = stage(workspace, columns, needed)) {

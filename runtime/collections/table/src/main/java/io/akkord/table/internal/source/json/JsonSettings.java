@@ -6,12 +6,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * How JSON text is divided into rows. {@link JsonFormat}, a part of stored graphs, has no components for this.
+ * How JSON text is divided into rows.
  *
  * @param records whether rows must be objects whose fields are the columns, or are each one value; empty if either may be
  */
-public record JsonExtras(Layout layout, Optional<Boolean> records, boolean skipsBadRows) {
-    static final JsonExtras NONE = new JsonExtras(Layout.AUTO, Optional.empty(), false);
+public record JsonSettings(Layout layout, Optional<Boolean> records, boolean skipsBadRows, int maxRowBytes) {
 
     /** The values of the option {@code format}. */
     public enum Layout {
@@ -21,7 +20,7 @@ public record JsonExtras(Layout layout, Optional<Boolean> records, boolean skips
         UNSTRUCTURED
     }
 
-    static JsonExtras of(GivenOptions options) {
+    static JsonSettings of(GivenOptions options, int maxRowBytes) {
         Layout byFlag = options.flag("array")
                 .map(isArray -> isArray ? Layout.ARRAY : Layout.NEWLINE_DELIMITED)
                 .orElse(Layout.AUTO);
@@ -36,9 +35,10 @@ public record JsonExtras(Layout layout, Optional<Boolean> records, boolean skips
         Optional<Boolean> records = options.text("records", "(?i)auto|true|false", "auto, true or false")
                 .filter(given -> !given.equalsIgnoreCase("auto"))
                 .map(Boolean::valueOf);
-        return new JsonExtras(
+        return new JsonSettings(
                 layout,
                 ShapeOptions.of(options).maxDepth() == 0 ? Optional.of(false) : records,
-                SkipSettings.of(options).isPresent());
+                SkipSettings.of(options).isPresent(),
+                maxRowBytes);
     }
 }
