@@ -47,7 +47,7 @@ public abstract class StreamFixture {
 
         private static final Map<String, Boolean> FAILING = new ConcurrentHashMap<>();
 
-        static Kept fresh() {
+        public static Kept fresh() {
             return new Kept(UUID.randomUUID().toString());
         }
 
@@ -68,7 +68,7 @@ public abstract class StreamFixture {
             return List.copyOf(ALL.getOrDefault(name, Map.of()).values());
         }
 
-        List<Object> records() {
+        public List<Object> records() {
             return ALL.getOrDefault(name, Map.of()).values().stream()
                     .<Object>flatMap(List::stream)
                     .toList();

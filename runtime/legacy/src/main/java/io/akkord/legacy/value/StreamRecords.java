@@ -5,6 +5,7 @@ import static java.util.Map.entry;
 import io.akkord.legacy.stream.BlockingRestoreCheck;
 import io.akkord.legacy.stream.Delivery;
 import io.akkord.legacy.stream.WriteTask;
+import io.akkord.legacy.text.GuessedText;
 import io.akkord.stream.internal.job.Edge;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.outbox.Outbox;
@@ -22,8 +23,14 @@ final class StreamRecords {
 
     private static final String INTERNAL = "io.akkord.stream.internal.";
     private static final String ROUND = "io.akkord.stream.round.";
+    private static final String ENCODING = "encoding";
 
     static final Map<String, RecordChange> CHANGES = Map.ofEntries(
+            entry(
+                    "io.akkord.stream.file.Folder",
+                    RecordChange.ofMembers(
+                            stored -> stored.with(ENCODING, Optional.of(GuessedText.NAME)),
+                            present -> present.with(ENCODING, GuessedText.unlessGuessed(present.get(ENCODING))))),
             entry(INTERNAL + "job.Layout$Node", plain("lateness", "latenessMillis", 0L)),
             entry(
                     INTERNAL + "outbox.Outbox",

@@ -11,6 +11,10 @@ import io.akkord.execution.value.OldValues.StoredRecord;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.legacy.Release;
 import io.akkord.legacy.stream.BlockingRestoreCheck;
+import io.akkord.stream.StreamFixture;
+import io.akkord.stream.StreamOptions;
+import io.akkord.stream.StreamStatus;
+import io.akkord.stream.file.Folder;
 import io.akkord.stream.internal.job.Edge;
 import io.akkord.stream.internal.job.Layout;
 import io.akkord.stream.internal.operator.FixedWindows;
@@ -29,16 +33,22 @@ import io.akkord.stream.internal.task.Receipt;
 import io.akkord.stream.internal.task.RestoreCheck;
 import io.akkord.stream.internal.task.Routing;
 import io.akkord.stream.internal.time.Watermark;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class StreamRecordsTest {
+class StreamRecordsTest extends StreamFixture {
 
     private static final ValueCodec CODEC =
             new ValueCodec(AllowList.everything(), StreamRecordsTest.class.getClassLoader());
@@ -134,6 +144,26 @@ class StreamRecordsTest {
     void aStoredFormIsReadAsTodaysAndWrittenBackAlike(StoredRecord stored, Object present) {
         assertThat(read(stored)).isEqualTo(present);
         assertThat(OF_04.encode(present)).isEqualTo(OF_04.encode(stored));
+    }
+
+    @Test
+    void aStoredFolderGoesOnGuessingTheEncodingOfEachFile(@TempDir Path logs) throws IOException {
+        Files.writeString(logs.resolve("a"), "Köln\n", Charset.forName("windows-1252"));
+        Files.writeString(logs.resolve("b"), "Plzeň\n", StandardCharsets.UTF_16LE);
+        Files.writeString(logs.resolve("c"), "Rīga\n");
+        Files.writeString(logs.resolve("d"), "plain\nŁódź\n", Charset.forName("windows-1250"));
+        StoredRecord stored = stored("file.Folder", 0xd8531690, logs.toString(), "*", 100L);
+        Folder folder = (Folder) read(stored);
+        Kept sink = Kept.fresh();
+
+        StreamStatus end = streams.text(folder)
+                .start("s", sink, StreamOptions.DEFAULT.untilEnd().skippingPoison())
+                .await();
+
+        assertThat(sink.records()).containsExactlyInAnyOrder("Köln", "Plzeň", "Rīga", "plain");
+        assertThat(end.poison()).isEqualTo(1);
+        assertThat(OF_04.encode(folder)).isEqualTo(OF_04.encode(stored));
+        assertThat(folder).hasToString("Folder[path=" + logs + ", glob=*, batchBytes=100]");
     }
 
     @Test

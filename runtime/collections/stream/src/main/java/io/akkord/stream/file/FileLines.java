@@ -37,6 +37,10 @@ final class FileLines {
     private final byte[] head;
     private final TextEncoding unicode;
     private final Optional<BinaryFormat> binary;
+
+    /** Whether a line counts as UTF-8 if it is valid, which is so unless one particular encoding is named. */
+    private final boolean prefersUtf8;
+
     private @Nullable TextEncoding encoding;
 
     private FileLines(LogFile file, byte[] head) {
@@ -44,6 +48,8 @@ final class FileLines {
         this.head = head;
         this.unicode = file.codeUnits(head);
         this.binary = BinaryFormat.of(head);
+        this.prefersUtf8 =
+                file.charset().stream().allMatch(charset -> charset.newDecoder().isAutoDetecting());
     }
 
     static void read(Folder folder, Range range, Source.Receiver each) throws Exception {
@@ -155,13 +161,14 @@ final class FileLines {
             throw new IllegalArgumentException(
                     file.url() + " is not text but " + binary.get().description());
         }
-        if (!unicode.isUtf8() || (file.charset().isEmpty() && isUtf8(line))) {
+        if (!unicode.isUtf8() || (prefersUtf8 && isUtf8(line))) {
             return line;
         }
         try {
             return encoding().decode(line, 0, line.length).getBytes(UTF_8);
         } catch (UnreadableText e) {
-            throw new StreamException(e.describe(file.url(), ADVICE + ". If it is only damaged, name UTF-8"), e);
+            String cause = e.describe(file.url(), ADVICE + ". If it is only damaged, name UTF-8");
+            throw file.charset().isEmpty() ? new StreamException(cause, e) : new IllegalArgumentException(cause, e);
         } catch (CharConversionException e) {
             throw new IllegalArgumentException(e.getMessage() + ADVICE, e);
         }

@@ -2,6 +2,7 @@ package io.akkord.stream.file;
 
 import io.akkord.api.Experimental;
 import io.akkord.api.internal.Redaction;
+import io.akkord.formats.text.TextEncoding;
 import io.akkord.storage.Storage;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.stream.connect.Range;
@@ -96,7 +97,7 @@ public record Folder(String path, String glob, long batchBytes, Optional<String>
     }
 
     Optional<Charset> charset() {
-        return encoding.map(Charset::forName);
+        return encoding.map(TextEncoding::charsetNamed);
     }
 
     /**
