@@ -6,14 +6,21 @@ import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.supervisor.SubmissionHash;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.table.internal.scan.Selection;
+import io.akkord.table.internal.stage.Input;
+import io.akkord.table.internal.stage.Origin;
+import io.akkord.table.internal.stage.Stage;
+import io.akkord.table.schema.Column;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,5 +62,28 @@ class ReleasedQueriesTest {
         }));
 
         assertThat(calls).isExhausted();
+    }
+
+    /** A query that is planned again while it runs names its stages by them. */
+    @Test
+    void aStageHasTheFingerprintThatTheReleaseGaveIt() {
+        Stage stage = new Stage(
+                "FROM input1",
+                List.of(new Column("id", "INTEGER")),
+                List.of(new Input(
+                                "input1",
+                                new Origin(false, 0, 2, List.of(new Column("id", "INTEGER")), 0),
+                                List.of(new Input.Pick(0, "id")),
+                                List.of(),
+                                Input.Share.PARTITION,
+                                0,
+                                2)
+                        .withSelection(Selection.ALL)),
+                2,
+                4,
+                false,
+                new Stage.Estimate(10, 40));
+
+        assertThat(stage.fingerprint()).isEqualTo("dc432bbe-e021-3b6d-9eb3-74a9a8723206");
     }
 }

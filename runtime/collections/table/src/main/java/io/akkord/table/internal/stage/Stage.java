@@ -30,10 +30,34 @@ public record Stage(
         return new Stage(select, columns, inputs.stream().map(change).toList(), tasks, buckets, mayVary, estimate);
     }
 
-    /** Identifies the stage in several plans of one query, whichever files they leave out. */
+    /**
+     * Identifies the stage in several plans of one query, whichever files or rows they leave out. Stored graphs have fingerprints, so the
+     * text is spelled out and must not change when a stage or an input gains a component.
+     */
     public String fingerprint() {
-        String text = withInputs(input -> input.withPathConditions(List.of())).toString();
+        String text = "Stage[select=%s, columns=%s, inputs=%s, tasks=%s, buckets=%s, mayVary=%s, estimate=%s]"
+                .formatted(
+                        select,
+                        columns,
+                        inputs.stream().map(Stage::textOf).toList(),
+                        tasks,
+                        buckets,
+                        mayVary,
+                        estimate);
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    private static String textOf(Input input) {
+        return "Input[name=%s, origin=%s, picks=%s, pathConditions=[], share=%s, firstReader=%s, readers=%s, slices=%s, keyFilters=%s]"
+                .formatted(
+                        input.name(),
+                        input.origin(),
+                        input.picks(),
+                        input.share(),
+                        input.firstReader(),
+                        input.readers(),
+                        input.slices(),
+                        input.keyFilters());
     }
 
     /** For people. */
