@@ -155,6 +155,7 @@ final class GraphStarter {
         List<Conventions> candidates = reply instanceof ClientReply.Program
                 ? stored.stream().toList()
                 : OldData.find(OldGraphs.class).map(OldGraphs::conventions).orElse(List.of());
+        AkkordException difference = refused;
         for (Conventions values : candidates) {
             try {
                 // This fails for a free name, under which such values must not start a graph.
@@ -163,11 +164,13 @@ final class GraphStarter {
             } catch (ClusterUnavailableException unknown) {
                 throw unknown;
             } catch (AkkordException otherWork) {
-                refused.addSuppressed(otherWork);
+                difference = otherWork;
             }
         }
+        // Only the submission with the stored values shows what really differs.
+        String message = String.valueOf(difference.getMessage());
         throw stored.flatMap(Conventions::storedBy)
-                .map(release -> new GraphRejectedException(refused.getMessage() + ". Release " + release
+                .map(release -> new GraphRejectedException(message + ". Release " + release
                         + " has stored that graph, and may have built other tasks for the same job. If it is this job,"
                         + " let it finish with Session.attach, or delete it to run the job anew"))
                 .orElse(refused);

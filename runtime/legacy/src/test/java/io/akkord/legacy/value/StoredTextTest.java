@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.SimpleFileServer;
 import io.akkord.bag.internal.file.JsonDocuments;
 import io.akkord.bag.internal.file.JsonLines;
 import io.akkord.bag.internal.file.RecordType;
@@ -26,6 +28,8 @@ import io.akkord.table.internal.source.json.JsonSource;
 import io.akkord.table.schema.TableException;
 import java.io.CharConversionException;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +86,27 @@ class StoredTextTest {
                 .containsExactly("Müller €");
         assertThat(read(JsonSource.of(file("{\"name\": \"Müller €\"}\n", charset), JsonOptions.DEFAULT), "#1"))
                 .containsExactly("Müller €");
+    }
+
+    @Test
+    void aFileOfAWebServerIsRefusedInsteadOfGuessedBecauseItsDeclaredCharsetIsNotRead() throws IOException {
+        byte[] text = "name,id\nRīga,1\n".getBytes("windows-1257");
+        Files.write(directory.resolve("rows.csv"), text);
+        HttpServer server = SimpleFileServer.createFileServer(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                directory,
+                SimpleFileServer.OutputLevel.NONE);
+        server.start();
+        try {
+            String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/rows.csv";
+            FileSource source = stored(CsvSource.of(List.of(url), CsvOptions.DEFAULT));
+
+            assertThatThrownBy(() -> source.listNow(1 << 20))
+                    .isInstanceOf(TableException.class)
+                    .hasMessageContaining("its server may declare");
+        } finally {
+            server.stop(0);
+        }
     }
 
     @Test

@@ -9,9 +9,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** A text file whose compression and encoding have been told from its first bytes. A small file is fetched only once. */
 public final class StoredText {
+
+    private static final Pattern WEB = Pattern.compile("(?i)https?://");
 
     private final Storage storage;
     private final StoredFile file;
@@ -38,6 +41,14 @@ public final class StoredText {
             this.head = in.readNBytes(TextEncoding.HEAD_BYTES);
         }
         this.encoding = TextEncoding.of(head, given);
+        if (WEB.matcher(file.url()).lookingAt()
+                && given.filter(charset -> charset.newDecoder().isAutoDetecting())
+                        .isPresent()
+                && encoding.markBytes() == 0
+                && !encoding.equals(TextEncoding.PLAIN_UTF_8)) {
+            throw new UnreadableText(
+                    "is not UTF-8, and its server may declare another encoding than the one that was detected", true);
+        }
     }
 
     public TextEncoding encoding() {
