@@ -64,8 +64,10 @@ record Conditions(Path checkout, String commit, String machine) {
         command.addAll(modules);
         return output(checkout, command)
                 .map(versions -> "\nThe comparison used " + versions + ".")
-                .orElseThrow(() -> new SettingsException(python + " cannot import " + String.join(", ", modules)
-                        + "; give --python the environment that samples/verification/benchmarks/peers/README.md describes"));
+                .orElseThrow(
+                        () -> new SettingsException(
+                                python + " cannot import " + String.join(", ", modules)
+                                        + "; give --python the environment that samples/verification/benchmarks/peers/README.md describes"));
     }
 
     String describe(DoubleSummaryStatistics load) {

@@ -143,8 +143,8 @@ public final class StepsCommand implements Callable<Integer> {
         }
         Path peer = peers.resolve("steps").resolve("DbosSteps.java");
         if (!Files.isRegularFile(peer)) {
-            throw new SettingsException(
-                    "there is no " + peer + "; give --peers the folder samples/verification/benchmarks/peers of a checkout");
+            throw new SettingsException("there is no " + peer
+                    + "; give --peers the folder samples/verification/benchmarks/peers of a checkout");
         }
         Path directory = run.directory("steps").path().toAbsolutePath();
         terminal.say("steps  in turn with DBOS   files: " + directory);

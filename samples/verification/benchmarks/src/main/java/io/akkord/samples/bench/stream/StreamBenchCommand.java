@@ -63,7 +63,8 @@ public final class StreamBenchCommand implements Callable<Integer> {
         Options.requireAtLeast("--clicks", clicks, FEWEST_CLICKS);
         Options.requireAtLeast("--seconds", seconds, 1);
         if (peers != null && !Files.isDirectory(peers)) {
-            throw new SettingsException("--peers " + peers + " is not a directory; specify samples/verification/benchmarks/peers");
+            throw new SettingsException(
+                    "--peers " + peers + " is not a directory; specify samples/verification/benchmarks/peers");
         }
         Path directory = run.directory("stream").path().toAbsolutePath();
         List<Contender> contenders = new ArrayList<>(List.of(new OwnStreams(directory)));

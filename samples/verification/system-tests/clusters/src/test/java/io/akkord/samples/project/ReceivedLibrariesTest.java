@@ -47,8 +47,8 @@ final class ReceivedLibrariesTest {
     /** An update for an advisory must reach those too who get the library through another one. */
     @Test
     void aProjectReceivesEachLibraryInTheVersionThatTheLauncherHas() throws Exception {
-        List<String> launcher = Stream.of(
-                        Files.readString(Path.of("../../../target/classpath.txt")).split(":"))
+        List<String> launcher = Stream.of(Files.readString(Path.of("../../../target/classpath.txt"))
+                        .split(":"))
                 .map(jar -> Path.of(jar).getFileName().toString())
                 .toList();
 
