@@ -1,5 +1,6 @@
 package io.akkord.execution.code;
 
+import io.akkord.api.internal.OldData;
 import io.akkord.api.internal.reference.ClassBytes;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.ValueCodec;
@@ -100,6 +101,15 @@ final class ProgramLoader extends URLClassLoader {
                         : findClass(name);
             }
         }
+    }
+
+    /** A stored jar cannot be compiled again. Its files stay as they are, so its fingerprints do too. */
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        byte[] relinked = OldData.find(OldCode.class)
+                .flatMap(old -> ClassBytes.of(this, name).flatMap(file -> old.relink(file, this)))
+                .orElse(null);
+        return relinked == null ? super.findClass(name) : defineClass(name, relinked, 0, relinked.length);
     }
 
     @Override
