@@ -63,7 +63,7 @@ public class DirectRoundsTest extends StreamFixture {
     }
 
     @ParameterizedTest(name = "seed {0}")
-    @MethodSource("io.akkord.stream.RandomWindowsTest#seeds")
+    @MethodSource("seeds")
     void wholeWindowsOfRelease03AndLaterPanesAddUp(int seed) {
         SplittableRandom random = new SplittableRandom(~seed);
         WindowModel model = WindowModel.random(random, seed % 3 > 0, false);
@@ -156,5 +156,9 @@ public class DirectRoundsTest extends StreamFixture {
         sendEachSecond(2);
 
         assertThat(sink.records()).containsExactly(0L, 1L, 3L, 6L, 10L);
+    }
+
+    static IntStream seeds() {
+        return IntStream.range(0, 4);
     }
 }

@@ -49,7 +49,7 @@ class ModulesTest {
             "leveldb: api core execution journal",
             "postgres: api core execution database journal",
             "maintenance: api core execution storage journal leveldb postgres",
-            "legacy: storage formats array bag image table stream learn " + JOURNAL,
+            "legacy: storage formats database array bag image table stream learn " + JOURNAL,
             "engine: " + JOURNAL,
             "logging: api",
             "settings: api core execution journal postgres engine",

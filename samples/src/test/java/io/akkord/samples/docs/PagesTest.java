@@ -28,6 +28,7 @@ class PagesTest {
             "ExitOnOutOfMemoryError",
             "Haswell",
             "Madrid",
+            "NoSuchMethodError",
             "ServicesResourceTransformer",
             "TimeoutStopSec",
             "runtimeClasspath");

@@ -76,9 +76,8 @@ public final class BodyRun extends TaskRun implements TaskCarrier {
 
     @Override
     protected @Nullable Object run() throws Throwable {
-        ScopedValue.Carrier described = new SlotTask(this).bind();
-        ScopedValue.Carrier output = host.monitor().watch(this);
-        return execution.within(host.environment(), () -> described.call(() -> output.call(this::runBound)));
+        ScopedValue.Carrier values = new SlotTask(this).bind(execution.bind(host.environment()));
+        return host.monitor().watch(values, this).call(this::runBound);
     }
 
     private @Nullable Object runBound() throws Throwable {

@@ -38,8 +38,8 @@ public final class TaskMonitor {
     }
 
     /** Keeps what this thread prints while it works for a run. */
-    ScopedValue.Carrier watch(BodyRun run) {
-        return TaskOutput.copyTo((bytes, from, length) -> {
+    ScopedValue.Carrier watch(ScopedValue.Carrier others, BodyRun run) {
+        return TaskOutput.copyTo(others, (bytes, from, length) -> {
             if (!run.isFresh() && !run.isReported()) {
                 logs.write(source(run.row()), run.row().failures() + 1, ByteBuffer.wrap(bytes, from, length));
             }

@@ -51,6 +51,7 @@ class CuttingTest {
     @BeforeEach
     void start() {
         settings = TestSettings.in(directory).keepEvents(KEEP).snapshotEvery(25).get();
+        LevelDbPreflight.check(settings.storage().journal(), 0);
         host = WorkerHost.start(settings, getClass().getClassLoader());
         node = TestNode.start(settings, host);
     }

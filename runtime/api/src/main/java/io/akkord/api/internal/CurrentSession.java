@@ -19,6 +19,11 @@ public final class CurrentSession {
         return ScopedValue.where(BOUND, session);
     }
 
+    /** Adds the session to a carrier. */
+    public static ScopedValue.Carrier bind(ScopedValue.Carrier others, Supplier<Session> session) {
+        return others.where(BOUND, session);
+    }
+
     /** Returns whether the calling thread is running a task. */
     public static boolean isBound() {
         return BOUND.isBound();

@@ -166,7 +166,7 @@ class ModelsTest {
         Path json = saved("model.json");
         String whole = Files.readString(json);
         Map<String, String> causes = Map.of(
-                whole.replace("\"version\" : 1", "\"version\" : 99"),
+                whole.replace("\"version\" : 3", "\"version\" : 99"),
                 "version 99 of the format",
                 whole.replace("\"kind\" : \"scale\"", "\"kind\" : \"java.lang.Thread\""),
                 "has the kind \"java.lang.Thread\"",

@@ -103,7 +103,7 @@ class RareClassesTest {
         assertThat(Metric.recall("fraud").of(before)).isZero();
         assertThat(Metric.recall("fraud").of(after)).isOne();
         assertThat(Metric.precision("fraud").of(after)).isGreaterThan(0.8);
-        assertThat(folder.resolve("model.json")).content().contains("\"version\" : 2");
+        assertThat(folder.resolve("model.json")).content().contains("\"version\" : 3");
         assertThat(folder.resolve("README.txt")).content().contains("decision threshold");
     }
 

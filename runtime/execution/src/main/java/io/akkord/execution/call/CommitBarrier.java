@@ -11,8 +11,8 @@ public final class CommitBarrier {
     private CommitBarrier() {}
 
     /** @param wait returns when the graph of the running task has committed the events that it holds now */
-    public static ScopedValue.Carrier bind(Runnable wait) {
-        return ScopedValue.where(BOUND, wait);
+    public static ScopedValue.Carrier bind(ScopedValue.Carrier others, Runnable wait) {
+        return others.where(BOUND, wait);
     }
 
     /** Returns at once unless this thread runs a task whose graph holds events. */

@@ -43,9 +43,9 @@ public final class TaskOutput extends OutputStream {
         return new PrintStream(new TaskOutput(original), true, CHARSET);
     }
 
-    /** Returns a carrier that gives a sink what its calls write. */
-    public static ScopedValue.Carrier copyTo(Sink sink) {
-        return ScopedValue.where(SINK, sink);
+    /** Extends a carrier, so that it gives a sink what its calls write. */
+    public static ScopedValue.Carrier copyTo(ScopedValue.Carrier others, Sink sink) {
+        return others.where(SINK, sink);
     }
 
     @Override

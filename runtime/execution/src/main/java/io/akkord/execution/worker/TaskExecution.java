@@ -43,15 +43,15 @@ public final class TaskExecution {
         this.results = worker.results().discardingIf(this::isOutdated);
     }
 
-    /** Runs work with the session and the environment that {@link #compute} needs. */
-    public <T extends @Nullable Object> T within(
-            WorkerEnvironment environment, ScopedValue.CallableOp<T, Throwable> work) throws Throwable {
-        ScopedValue.Carrier session = CurrentSession.bind(calls::session);
-        ScopedValue.Carrier barrier =
-                CommitBarrier.bind(() -> worker.awaitCommit(carrier.row().graphId()));
-        ScopedValue.Carrier waits = OutageWaits.bind(new FileServerWaits(worker, carrier));
-        return session.call(() ->
-                barrier.call(() -> waits.call(() -> environment.bind(blobs).call(work))));
+    /**
+     * Returns a carrier of the session and the environment that {@link #compute} needs. Add further values to it: each nested carrier
+     * takes several frames, and an inline session runs a hundred bodies on one stack.
+     */
+    public ScopedValue.Carrier bind(WorkerEnvironment environment) {
+        ScopedValue.Carrier values = CurrentSession.bind(environment.bind(blobs), calls::session);
+        values = CommitBarrier.bind(
+                values, () -> worker.awaitCommit(carrier.row().graphId()));
+        return OutageWaits.bind(values, new FileServerWaits(worker, carrier));
     }
 
     /** Prepares for the carrier's next task. */

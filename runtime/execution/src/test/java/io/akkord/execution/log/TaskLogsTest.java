@@ -2,6 +2,7 @@ package io.akkord.execution.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.core.admin.WorkerActivity;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -27,7 +28,9 @@ class TaskLogsTest {
     void onlyWhatTheThreadOfATaskPrintsIsKeptAndEverythingArrives() {
         ByteArrayOutputStream console = new ByteArrayOutputStream();
         PrintStream out = TaskOutput.copying(new PrintStream(console, true, TaskOutput.CHARSET));
-        TaskOutput.copyTo((bytes, from, length) -> logs.write(task(0), 1, ByteBuffer.wrap(bytes, from, length)))
+        TaskOutput.copyTo(
+                        WorkerEnvironment.current().bind(),
+                        (bytes, from, length) -> logs.write(task(0), 1, ByteBuffer.wrap(bytes, from, length)))
                 .run(() -> {
                     out.print("a");
                     out.print("b\r\nc");

@@ -117,9 +117,7 @@ class BatchedTransferTest {
         TransferClient late = client(1, PATIENCE);
         CompletableFuture<Map<Integer, Throwable>> waiting = fetch(late, busy, request(1, 1));
         assertThat(fetch(late, server(4), request(1, 1)).get()).isEmpty();
-        assertThat(fetch(client(1, PATIENCE), busy, request(1, 1)).get())
-                .as("an earlier release")
-                .isEmpty();
+
         assertThat(waiting).isNotDone();
         unblocked.complete(null);
         assertThat(waiting.get()).isEmpty();

@@ -75,7 +75,7 @@ class MutantsTest {
             new Kill("unreleased-slots", 1, Invariant.NO_SLOT_IDLES),
             new Kill("hidden-holdings", 1, Invariant.NO_SLOT_IDLES),
             new Kill("forgotten-name", 3, Invariant.NAME_PROTECTS),
-            new Kill("pruned-failure", 40, Invariant.NAME_PROTECTS));
+            new Kill("pruned-failure", 25, Invariant.NAME_PROTECTS));
 
     @TestFactory
     Stream<DynamicTest> aBugIsFoundByItsSeed() {

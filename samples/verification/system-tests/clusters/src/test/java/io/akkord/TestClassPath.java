@@ -15,6 +15,7 @@ public final class TestClassPath {
             "com/hierynomus",
             "com/zaxxer",
             "info/picocli",
+            "io/airlift",
             "org/agrona",
             "org/fusesource",
             "org/postgresql",

@@ -13,8 +13,8 @@ public abstract class RunningTask {
         return TaskLocals.valueOf(CURRENT);
     }
 
-    public final ScopedValue.Carrier bind() {
-        return ScopedValue.where(CURRENT, this);
+    public final ScopedValue.Carrier bind(ScopedValue.Carrier others) {
+        return others.where(CURRENT, this);
     }
 
     /** Returns the number of slots that the task has asked for. */

@@ -69,7 +69,7 @@ final class TaskFiber implements TaskCarrier, Suspension, TaskWatch.Body {
     /** Returns the action that tells the core how the task has ended. */
     private Runnable compute(WorkerEnvironment environment) {
         try {
-            return execution.<Runnable>within(environment, () -> {
+            return execution.bind(environment).<Runnable, Throwable>call(() -> {
                 worker.locked(this::begin);
                 ResultEncoder.Encoded result = execution.compute(row);
                 execution.results().put(row.graphId(), row.task(), result.value(), result.size(), result.files());

@@ -226,7 +226,9 @@ class ConsoleTest {
         assertThat(page.findValuesAsText("fields"))
                 .anyMatch(text ->
                         text.contains("digest=" + page.findValue("digest").asLong()));
-        assertThat(get("task?graph=long&task=fused%230").body()).contains("ConsoleTest.repeat + String.strip");
+        assertThat(get("task?graph=long&task=ConsoleTest.repeat..String.strip%230")
+                        .body())
+                .contains("ConsoleTest.repeat + String.strip");
     }
 
     @Test

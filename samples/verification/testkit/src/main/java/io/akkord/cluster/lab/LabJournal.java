@@ -4,6 +4,7 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.ledger.LedgerNode;
+import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.StoredEvent;
 import java.io.IOException;
@@ -41,6 +42,7 @@ record LabJournal(Path journal, Map<String, List<StoredEvent<GraphEvent>>> truth
     static LabJournal write(Path directory, int lives, int eventsPerLife, int behind, long seed) throws Exception {
         Path journal = directory.resolve("journal");
         Files.createDirectories(journal);
+        new LevelDbVersion(journal).makeCurrent();
         SplittableRandom random = new SplittableRandom(seed);
         for (int life = 0; life < lives; life++) {
             try (LedgerNode node = LedgerNode.start(journal)) {

@@ -64,10 +64,10 @@ public record Mutation(long seed, Kind kind, Path file, long at, long other) {
                 .orElseThrow();
     }
 
-    /** LevelDB's lock and its notes for people hold nothing. */
+    /** LevelDB's lock, its notes for people and the journal's version hold nothing of a history. */
     private static List<Path> all(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> !file.getFileName().toString().startsWith("LO"))
+            return files.filter(file -> !file.getFileName().toString().matches("LO.*|version"))
                     .sorted()
                     .toList();
         }

@@ -95,7 +95,7 @@ final class SinkThread<T> implements AutoCloseable {
         ScopedValue.Carrier environment = WorkerEnvironment.current().bind();
         Session session = RuntimeSession.of(Session.current()).unrecorded();
         return TaskLocals.inheritedBy(
-                () -> environment.call(() -> CurrentSession.bind(() -> session).call(call::call)));
+                () -> CurrentSession.bind(environment, () -> session).call(call::call));
     }
 
     private Callable<T> await(Running<T> call, Duration patience) throws InterruptedException {

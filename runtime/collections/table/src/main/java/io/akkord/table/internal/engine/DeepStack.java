@@ -35,11 +35,11 @@ public final class DeepStack {
 
     static <T> T call(String name, Work<T> work) throws SQLException, IOException {
         ScopedValue.Carrier environment = WorkerEnvironment.current().bind(WorkerEnvironment.holds());
+        ScopedValue.Carrier values = OutageWaits.bind(environment, OutageWaits.ofThisThread());
         ScopedValue.Carrier codec = TaskCodec.bind(TaskCodec.ofThisThread());
-        ScopedValue.Carrier waits = OutageWaits.bind(OutageWaits.ofThisThread());
         FutureTask<T> result = new FutureTask<>(() -> {
             try {
-                return environment.call(() -> codec.call(() -> waits.call(work::run)));
+                return values.call(() -> codec.call(work::run));
             } catch (StackOverflowError e) {
                 throw new TableException(TOO_DEEP);
             }

@@ -225,7 +225,7 @@ class WorkspaceTest {
         try (MemoryBudget.Claim training = budget.reserve(24 << 20)) {
             try (Workspace workspace = Workspace.open()) {
                 workspace.execute("CREATE TEMP TABLE large AS SELECT hash(range) FROM range(6000000)");
-                pure.bind().call(() -> {
+                pure.bind(WorkerEnvironment.current().bind()).call(() -> {
                     assertThatThrownBy(() -> workspace.text("SELECT max(hash(range)) FROM range(10000000000)"))
                             .matches(OutOfMemory::isDisplacement);
                     return null;

@@ -15,9 +15,9 @@ public abstract class OutageWaits {
         return TaskLocals.valueOf(BOUND);
     }
 
-    /** Returns a carrier that binds these waits, or none, for the calls that it runs. */
-    public static ScopedValue.Carrier bind(@Nullable OutageWaits waits) {
-        return ScopedValue.where(BOUND, waits);
+    /** Adds these waits, or none, to a carrier. */
+    public static ScopedValue.Carrier bind(ScopedValue.Carrier others, @Nullable OutageWaits waits) {
+        return others.where(BOUND, waits);
     }
 
     /**

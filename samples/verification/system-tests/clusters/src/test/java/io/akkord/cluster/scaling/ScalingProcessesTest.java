@@ -74,6 +74,7 @@ public class ScalingProcessesTest {
         second.awaitOnly(WORKERS, "busy");
         session.coordination().event("all are busy").set();
         second.awaitOnly(1, "idle");
+        assertThat(second.started()).isZero();
         session.signal("wide", "go on", true);
         assertThat(graph.await())
                 .isEqualTo(
@@ -88,7 +89,6 @@ public class ScalingProcessesTest {
                 .hasSize(WORKERS)
                 .allMatch(worker -> worker.info().command().isEmpty());
         assertThat(first.started()).isEqualTo(WORKERS);
-        assertThat(second.started()).isZero();
 
         second.kill();
         assertThat(scaler(cluster, 0).exitCode()).isZero();
