@@ -43,10 +43,5 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.akkord</groupId>
-      <artifactId>akkord-legacy</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -60,6 +60,19 @@
       <groupId>de.bwaldvogel</groupId>
       <artifactId>liblinear</artifactId>
     </dependency>
+    <!-- Tests of old journals are here, because every module that depends on this one is built after all collections. -->
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-journal-maintenance</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The golden files are tested with the version that akkord-journal gives programs. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-cbor</artifactId>
+      <version>${portable-cbor.version}</version>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>
@@ -78,6 +91,7 @@
               <sources>
                 <source>../collections/learn/src/test/java</source>
                 <source>../collections/stream/src/test/java</source>
+                <source>../../persistence/maintenance/src/test/java</source>
               </sources>
             </configuration>
           </execution>
@@ -89,6 +103,9 @@
         <configuration>
           <testIncludes>
             <testInclude>io/akkord/legacy/**/*.java</testInclude>
+            <testInclude>io/akkord/persistence/leveldb/LevelDbMigrationTest.java</testInclude>
+            <testInclude>io/akkord/persistence/manage/PreviousVersionTest.java</testInclude>
+            <testInclude>io/akkord/persistence/*/*Golden*Test.java</testInclude>
             <testInclude>io/akkord/stream/ConversionTest.java</testInclude>
             <testInclude>io/akkord/stream/DirectRoundsTest.java</testInclude>
           </testIncludes>
@@ -100,6 +117,9 @@
         <configuration>
           <includes>
             <include>io/akkord/legacy/**/*Test.*</include>
+            <include>io/akkord/persistence/leveldb/LevelDbMigrationTest.*</include>
+            <include>io/akkord/persistence/manage/PreviousVersionTest.*</include>
+            <include>io/akkord/persistence/*/*Golden*Test.*</include>
             <include>io/akkord/stream/ConversionTest.*</include>
             <include>io/akkord/stream/DirectRoundsTest.*</include>
           </includes>

@@ -36,7 +36,7 @@ class LevelDbPreflightTest {
     }
 
     private void write(int events) throws Exception {
-        Files.createDirectories(journal());
+        LevelDbPreflight.check(journal(), 0);
         try (LedgerNode node = LedgerNode.start(journal())) {
             LedgerNode.Live ledger = node.open("graph|one", 0, HighWaterMark.directoryBeside(journal()));
             for (int i = 0; i < events; i++) {
@@ -145,6 +145,7 @@ class LevelDbPreflightTest {
     void aVersionThatCannotBeReadIsNotGuessed() throws Exception {
         write(1);
         Path version = HighWaterMark.directoryBeside(journal()).resolve("version");
+        Files.delete(version);
         Files.createSymbolicLink(version, version);
 
         assertThatThrownBy(new LevelDbVersion(journal())::isCurrent)

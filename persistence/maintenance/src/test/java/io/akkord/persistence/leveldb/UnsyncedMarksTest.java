@@ -53,6 +53,7 @@ class UnsyncedMarksTest {
     @BeforeEach
     void openWithOneSyncedMark() throws IOException {
         journal = directory.resolve("journal");
+        new LevelDbVersion(journal).makeCurrent();
         db = LevelDbFiles.open(journal, new Options().createIfMissing(true));
         numbers = new HistoryNumbers(db, Map.of());
         unsynced = new UnsyncedMarks(db, journal, timers::add);
@@ -103,6 +104,7 @@ class UnsyncedMarksTest {
         byte[] book = Files.readAllBytes(marks(journal).resolve(BOOK));
         Arrays.fill(book, from * 512, to * 512, (byte) 0);
         Files.write(Files.createDirectory(marks(copy)).resolve(BOOK), book);
+        new LevelDbVersion(copy).makeCurrent();
         return copy;
     }
 

@@ -24,7 +24,7 @@ public final class JournalFuzzTarget implements FuzzTarget {
     private static final String ID = "fuzz";
 
     /** The golden files hold each version of each event, as the writer of that version made it. */
-    private static final Path GOLDEN = Path.of("../../../persistence/maintenance/src/test/resources/golden");
+    private static final Path GOLDEN = Path.of("../../../runtime/legacy/src/test/resources/golden");
 
     private static final List<EventSchema<?>> SCHEMAS =
             List.of(GraphEventSchema.INSTANCE, CatalogueEventSchema.INSTANCE, CoordinationEventSchema.INSTANCE);

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** An input is the state of a graph, as a snapshot holds it behind its checksum. It must survive a round trip. */
 final class SnapshotsFuzzTarget implements FuzzTarget {
-    private static final Path GOLDEN = Path.of("../../../persistence/maintenance/src/test/resources/golden/snapshots");
+    private static final Path GOLDEN = Path.of("../../../runtime/legacy/src/test/resources/golden/snapshots");
 
     @Override
     public List<byte[]> seeds() throws IOException {

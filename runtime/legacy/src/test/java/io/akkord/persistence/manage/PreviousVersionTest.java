@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A journal in which every event is of schema version 1, as an exported file that never changes, is read to its end. */
 class PreviousVersionTest {
 
-    private static final Path FIXTURE = Path.of("src/test/resources/journals/version-1.akkord");
+    private static final Path FIXTURE =
+            Path.of("../../persistence/maintenance/src/test/resources/journals/version-1.akkord");
     private static final String ID = "graph|of-version-1";
 
     /** The types that there were when the file was written; never to be changed. */
