@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * The session that beans get. In a task it is {@link Session#current()}, so that what a method of a bean does through it is recorded and is
  * not repeated by a replay.
  */
-record InjectedSession(Session outer, TransactionWarning warning) implements InvocationHandler {
+record InjectedSession(Session outer) implements InvocationHandler {
     static Session of(Session outer) {
         return (Session) Proxy.newProxyInstance(
                 ForwardingSession.class.getClassLoader(),
                 new Class<?>[] {ForwardingSession.class},
-                new InjectedSession(outer, new TransactionWarning()));
+                new InjectedSession(outer));
     }
 
     @Override
@@ -38,7 +38,9 @@ record InjectedSession(Session outer, TransactionWarning warning) implements Inv
             // An entity or a view keeps this session, so that a bean may hold it in a field and call it from its tasks.
             return InvocationHandler.invokeDefault(proxy, method, arguments);
         }
-        warning.before(method.getName());
+        if (!CurrentSession.isBound()) {
+            TransactionGuard.check(method.getName(), arguments);
+        }
         boolean ofTask = CurrentSession.isBound()
                 && method.getDeclaringClass() != Object.class
                 && !method.getName().equals("close");

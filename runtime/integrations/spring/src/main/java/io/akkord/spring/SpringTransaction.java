@@ -24,6 +24,16 @@ final class SpringTransaction implements ApplicationTransaction {
                 && TransactionSynchronizationManager.isSynchronizationActive();
     }
 
+    static boolean mayRollBackWrites() {
+        return isActive() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+    }
+
+    /** Only the stack shows that the caller is a synchronization's {@code afterCommit}. */
+    static boolean hasCommitted() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("invokeAfterCommit")));
+    }
+
     static ApplicationTransaction current() {
         if (!isActive()) {
             throw new IllegalStateException(

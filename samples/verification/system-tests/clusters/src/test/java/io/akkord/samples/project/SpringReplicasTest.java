@@ -56,7 +56,7 @@ final class SpringReplicasTest {
     }
 
     @Test
-    void theOutboxFollowsJpaAndJdbcTransactionsAndAnOrdinaryStartWarnsOnce() throws Exception {
+    void theOutboxFollowsJpaAndJdbcTransactionsAndAnOrdinarySignalIsRefused() throws Exception {
         try (PostgresServer server = PostgresServer.startWithoutSync()) {
             for (String mode : List.of("local", "inline")) {
                 UserProject.Run run = UserProject.resolve("transactions", directory)
@@ -70,7 +70,9 @@ final class SpringReplicasTest {
                         .contains(
                                 "jpa: [committed, unknown, started, child]",
                                 "jdbc: [committed, unknown, started, child]")
-                        .containsOnlyOnce("was called inside a transaction");
+                        .contains(
+                                "jpa refused: Session.signal was called inside a transaction",
+                                "jdbc refused: Session.signal");
             }
         }
     }

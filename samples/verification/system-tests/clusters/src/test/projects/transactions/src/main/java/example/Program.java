@@ -35,6 +35,11 @@ public record Program(Session akkord, Outbox outbox, DataSource database) {
             new JdbcTemplate(new DelegatingDataSource(database)).execute("SELECT 'another data source'");
             outbox.submit(name + "-undone", Task.literal("started"));
             akkord.submit(name + "-ordinary", Task.literal("started"));
+            try {
+                akkord.signal(name + "-ordinary", "word", "early");
+            } catch (IllegalStateException refused) {
+                System.out.println(name + " refused: " + refused.getMessage());
+            }
             transactions.executeWithoutResult(inner -> outbox.submit(name, Task.awaiting("word", String.class)));
             outbox.signal(name, "word", "undone");
             outer.setRollbackOnly();
