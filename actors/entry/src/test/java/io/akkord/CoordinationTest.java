@@ -144,6 +144,46 @@ class CoordinationTest extends InEverySession {
         assertThat(queue.size()).isOne();
     }
 
+    @ParameterizedTest
+    @MethodSource("all")
+    void anItemStaysInItsQueueUntilAHandlerHasReturned(Session session) {
+        SharedQueue<String> queue = session.coordination().queue(name, String.class);
+        queue.put("first");
+        queue.put("second");
+        List<String> handled = new ArrayList<>();
+
+        assertThatThrownBy(() -> queue.consume(LONG, item -> {
+                    throw new IllegalStateException(item);
+                }))
+                .hasMessage("first");
+        assertThat(queue.consume(LONG, handled::add)).isTrue();
+        assertThat(queue.consume(LONG, handled::add)).isTrue();
+
+        assertThat(handled).containsExactly("second", "first");
+        assertThat(queue.consume(SHORT, handled::add)).isFalse();
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void handlersOfLargeItemsCanUseTheCoordinationAllAtOnce(Session session) {
+        SharedQueue<byte[]> queue = session.coordination().queue(name, byte[].class);
+        SharedVariable<Integer> arrived = session.coordination().variable(name, Integer.class);
+        SharedEvent all = session.coordination().event(name);
+        IntStream.range(0, 12).forEach(_ -> queue.put(new byte[16_000]));
+
+        List<CompletableFuture<Boolean>> consumers = Stream.generate(() -> beside(() -> queue.consume(LONG, _ -> {
+                    if (arrived.update(0, count -> count + 1) == 12) {
+                        all.set();
+                    }
+                    assertThat(all.await(LONG)).isTrue();
+                })))
+                .limit(12)
+                .toList();
+
+        assertThat(consumers.stream().map(CompletableFuture::join)).containsOnly(true);
+        assertThat(queue.size()).isZero();
+    }
+
     @Test
     void theNextProgramFindsTheValuesAndNoLockOfTheLastInAJournalThatWasSaidAgain(@TempDir Path directory) {
         Session first = Akkord.local(directory);

@@ -2,10 +2,10 @@ package io.akkord.api;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
- * Provides a named, cluster-wide FIFO queue of small values. Each item is delivered to one consumer and is lost if that
- * consumer crashes. Use tasks instead for work that must not be lost.
+ * Provides a named, cluster-wide FIFO queue of small values. Each item is delivered to one consumer at a time.
  *
  * @see Coordination
  */
@@ -15,7 +15,16 @@ public interface SharedQueue<T> {
     void put(T value);
 
     /**
-     * Removes and returns the first item, or returns empty if no item arrives before the timeout.
+     * Passes the first item to a handler, and removes it once the handler has returned. If the handler throws or this
+     * process dies first, the item moves to the end of the queue, so it is handled at least once.
+     *
+     * @return false if no item arrives before the timeout
+     */
+    boolean consume(Duration wait, Consumer<? super T> handler);
+
+    /**
+     * Removes and returns the first item, or returns empty if no item arrives before the timeout. The queue then
+     * has no copy of it, so use {@link #consume} for work that must survive a crash.
      *
      * <p>An interrupt does not lose an item: an item that was already removed is returned, and the thread's interrupt
      * flag stays set. If the item cannot be read as a {@code T}, it moves to the end of the queue and this method

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The decisions of one life of a cluster's coordination. Owners have leases and grants have tokens, as the sessions and sequencers of
@@ -157,8 +158,16 @@ public final class Arbiter {
     private Reply reply(Lease lease) {
         List<Answer> answers = new ArrayList<>(asks.unknown(lease));
         int room = VALUE_BYTES_A_REPLY;
+        Set<Long> begun = lease.entries().stream()
+                .filter(entry -> entry.phase().hasBegun())
+                .map(Request.Entry::number)
+                .collect(Collectors.toSet());
         for (AskAnswered answered : lease.answers.values()) {
-            if (answered.answer().value().length <= room) {
+            if (answered.answer().value().length > 0
+                    && begun.contains(answered.answer().ask())) {
+                // The owner has the item that it has borrowed.
+                answers.add(Answer.of(answered.answer().ask(), answered.answer().outcome()));
+            } else if (answered.answer().value().length <= room) {
                 room -= answered.answer().value().length;
                 answers.add(answered.answer());
             }

@@ -241,7 +241,7 @@ public final class ArbiterClient {
 
     private void forgotten(Ticket ticket) {
         changed = true;
-        if (ticket.ask.kind() == Ask.Kind.LOCK && ticket.answer != null) {
+        if ((ticket.ask.kind() == Ask.Kind.LOCK || ticket.ask.kind() == Ask.Kind.BORROW) && ticket.answer != null) {
             remove(ticket);
         } else {
             ticket.answer = null;

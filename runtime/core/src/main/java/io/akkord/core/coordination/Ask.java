@@ -33,11 +33,13 @@ public record Ask(Kind kind, String name, byte[] value, byte[] expected, long fe
         /** Puts an item that was taken, also if another one has its room by now. */
         PUT_BACK,
         TAKE,
-        COUNT;
+        COUNT,
+        /** Takes an item that returns to its queue unless the ask reaches {@link Phase#ENDED}. */
+        BORROW;
 
         /** Whether a grant stays until it is not asked for any more. */
         boolean holds() {
-            return this == PERMIT || this == LOCK;
+            return this == PERMIT || this == LOCK || this == BORROW;
         }
 
         boolean mayWait() {
@@ -45,7 +47,11 @@ public record Ask(Kind kind, String name, byte[] value, byte[] expected, long fe
         }
 
         boolean changes() {
-            return this == WRITE || this == SWAP || this == PUT || this == PUT_BACK || this == TAKE;
+            return this == WRITE || this == SWAP || this == PUT || this == PUT_BACK || takes();
+        }
+
+        public boolean takes() {
+            return this == TAKE || this == BORROW;
         }
     }
 
@@ -63,6 +69,11 @@ public record Ask(Kind kind, String name, byte[] value, byte[] expected, long fe
 
     public static Ask lock(String name) {
         return places(Kind.LOCK, List.of(new Need("lock " + name, 1, 0)));
+    }
+
+    /** @param queue its name with its kind before it */
+    public static Ask borrow(String queue) {
+        return new Ask(Kind.BORROW, queue, new byte[0], new byte[0], 0, List.of(new Need(queue, Integer.MAX_VALUE, 0)));
     }
 
     private static Ask places(Kind kind, List<Need> needs) {

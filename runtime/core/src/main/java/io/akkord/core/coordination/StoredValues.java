@@ -68,7 +68,7 @@ public final class StoredValues {
     Optional<Answer> answer(long number, Ask ask, Consumer<CoordinationEvent> recorder) {
         byte[] present = variable(ask.name());
         Deque<byte[]> items = queues.get(ask.name());
-        if (ask.kind() == Ask.Kind.AWAIT ? present.length == 0 : ask.kind() == Ask.Kind.TAKE && items == null) {
+        if (ask.kind() == Ask.Kind.AWAIT ? present.length == 0 : ask.kind().takes() && items == null) {
             return Optional.empty();
         }
         if (ask.kind() == Ask.Kind.SWAP && !Arrays.equals(present, ask.expected())) {
@@ -80,7 +80,7 @@ public final class StoredValues {
 
         Answer answer = switch (ask.kind()) {
             case READ, AWAIT -> new Answer(number, Outcome.DONE, 0, present);
-            case TAKE ->
+            case TAKE, BORROW ->
                 new Answer(
                         number, Outcome.DONE, 0, Objects.requireNonNull(items).element());
             case COUNT -> new Answer(number, Outcome.DONE, items == null ? 0 : items.size(), NONE);
@@ -94,7 +94,7 @@ public final class StoredValues {
         return switch (ask.kind()) {
             case WRITE, SWAP -> Optional.of(new VariableSet(ask.name(), ask.value()));
             case PUT, PUT_BACK -> Optional.of(new ItemPut(ask.name(), ask.value()));
-            case TAKE -> Optional.of(new ItemTaken(ask.name()));
+            case TAKE, BORROW -> Optional.of(new ItemTaken(ask.name()));
             default -> Optional.empty();
         };
     }

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -53,6 +54,7 @@ final class WaitingAsks {
         lease.request = request;
         for (long ask : List.copyOf(lease.answers.keySet())) {
             if (!wanted.contains(ask)) {
+                returnItem(Objects.requireNonNull(lease.answers.get(ask)));
                 recorder.accept(new AskForgotten(lease.owner, lease.version(), ask));
             }
         }
@@ -140,7 +142,16 @@ final class WaitingAsks {
         }
         withdraw(lease, Set.of());
         lease.answers.values().forEach(answered -> useRates(answered.holds()));
+        lease.answers.values().forEach(this::returnItem);
         recorder.accept(new LeaseEnded(lease.owner));
+    }
+
+    /** Only a borrowed item is both held and a value. */
+    private void returnItem(AskAnswered answered) {
+        if (!answered.holds().isEmpty() && answered.answer().value().length > 0) {
+            recorder.accept(new CoordinationEvent.ItemPut(
+                    answered.holds().getFirst().counter(), answered.answer().value()));
+        }
     }
 
     /** Answers what can be: writes first, so that those who wait for them are served in their order. */
@@ -183,7 +194,7 @@ final class WaitingAsks {
         if (ask.fence() != 0 && !state.isHeld(ask.fence())) {
             return Optional.of(Answer.of(number, Outcome.FENCED));
         }
-        if (!ask.kind().holds()) {
+        if (!ask.kind().holds() || ask.kind() == Ask.Kind.BORROW) {
             return state.values.answer(number, ask, recorder);
         }
         return admission.admits(ask.needs())

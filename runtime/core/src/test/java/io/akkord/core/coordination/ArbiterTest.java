@@ -126,6 +126,23 @@ class ArbiterTest {
     }
 
     @Test
+    void aBorrowedItemReturnsWhenItsLeaseEndsUnlessItWasAcknowledged() {
+        court.ask(other, PUT);
+        court.ask(other, PUT.with(new byte[] {2}));
+        Ticket handled = court.ask(one, Ask.borrow("q"));
+        one.advance(court.ask(one, Ask.borrow("q")), Phase.BEGUN);
+        one.advance(handled, Phase.ENDED);
+        court.hear(one);
+        court.restart();
+        assertThat(court.ask(other, Ask.of(Kind.COUNT, "q")).answer().number()).isZero();
+
+        court.pass(Duration.ofHours(1));
+
+        assertThat(court.ask(other, Ask.of(Kind.COUNT, "q")).answer().number()).isOne();
+        assertThat(court.ask(other, Ask.borrow("q")).answer().value()).containsExactly(2);
+    }
+
+    @Test
     void aBodyThatOutlivedItsLeaseIsCountedAgainWhenItsWorkerIsBack() {
         one.advance(permit(X), Phase.BEGUN);
         court.pass(Court.LEASE.plusSeconds(1));

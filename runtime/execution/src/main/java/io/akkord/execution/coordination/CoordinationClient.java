@@ -206,8 +206,17 @@ public final class CoordinationClient {
 
     /** Gives a lock back, and waits a moment for that to be recorded: the program may end next. */
     void release(Ticket ticket) {
+        awaitHeard(() -> drop(ticket));
+    }
+
+    /** Keeps a borrowed item from returning to its queue, and waits a moment for that to be recorded. */
+    void acknowledge(Ticket ticket) {
+        awaitHeard(() -> advance(ticket, Phase.ENDED));
+    }
+
+    private void awaitHeard(Runnable change) {
         BooleanSupplier isOver = scheduler.get(() -> {
-            drop(ticket);
+            change.run();
             long version = asker.nextVersion();
             long last = beats + BEATS_UNTIL_DOUBT;
             return () -> asker.isHeard(version) || beats >= last;

@@ -1,5 +1,6 @@
 package io.akkord.execution.coordination;
 
+import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.Coordination;
 import io.akkord.api.FencedLock;
 import io.akkord.api.SharedEvent;
@@ -7,10 +8,14 @@ import io.akkord.api.SharedQueue;
 import io.akkord.api.SharedVariable;
 import io.akkord.api.internal.ApiAccess;
 import io.akkord.core.coordination.Answer;
+import io.akkord.core.coordination.ArbiterClient.Ticket;
 import io.akkord.core.coordination.Ask;
+import io.akkord.core.coordination.Request.Phase;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Makes the handles, which have no state of their own. */
 record NamedObjects(CoordinationClient client, ValueCodec codec) implements Coordination {
@@ -55,6 +60,30 @@ record NamedObjects(CoordinationClient client, ValueCodec codec) implements Coor
                 values.answer(values.ask(Ask.Kind.PUT_BACK).with(taken.value()), Duration.ZERO);
                 throw unreadable;
             }
+        }
+
+        @Override
+        public boolean consume(Duration wait, Consumer<? super T> handler) {
+            CoordinationClient client = values.client();
+            Ticket ticket = client.answered(Ask.borrow(values.name()), wait);
+            Answer item = Objects.requireNonNull(ticket.answer());
+            if (item.outcome() == Answer.Outcome.UNKNOWN) {
+                throw new ClusterUnavailableException(
+                        "this process was out of contact for akkord.coordinator.lock-lease while it waited for "
+                                + values.name() + "; no item is lost, so try again");
+            }
+            if (!item.done()) {
+                return false;
+            }
+            client.advance(ticket, Phase.BEGUN);
+            try {
+                handler.accept(values.decode(item).orElseThrow());
+            } catch (Throwable failed) {
+                client.release(ticket);
+                throw failed;
+            }
+            client.acknowledge(ticket);
+            return true;
         }
 
         @Override
