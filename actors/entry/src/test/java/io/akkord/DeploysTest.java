@@ -329,13 +329,13 @@ class DeploysTest {
     }
 
     @Test
-    void aGraphKeepsItsSentCodeWithAWarningUntilItIsGivenAnotherVersion() throws Exception {
+    void aGraphKeepsItsSentCodeAndRefusesOtherCodeUntilItIsGivenAnotherVersion() throws Exception {
         ClassLoader first = compile(1);
         ClassLoader second = compile(2);
         try (AkkordNode node = startForSentCode()) {
             send(node, first, "submit");
             assertThat(warningsOfSubmitting(node, first)).isEmpty();
-            assertThat(warningsOfSubmitting(node, second)).hasSize(1);
+            assertThatThrownBy(() -> send(node, second, "submit")).hasStackTraceContaining("the code of Steps.edited");
             GraphHandle<String> graph = node.akkord().attach("sent", String.class);
             assertThat(Results.await(graph.result("before"))).isEqualTo("old");
             assertThatThrownBy(() -> Results.await(graph.replaceCode("ada"))).hasMessageContaining("sends no code");
@@ -349,10 +349,8 @@ class DeploysTest {
             assertThat(graph.await()).isEqualTo("old, then new!");
 
             node.access().admin().prune(graph.id(), true);
-            assertThat(warningsOfSubmitting(node, first))
-                    .singleElement()
-                    .asString()
-                    .contains("cannot be compared");
+            assertThatThrownBy(() -> send(node, second, "submit"))
+                    .hasStackTraceContaining("another version of this graph");
         }
     }
 

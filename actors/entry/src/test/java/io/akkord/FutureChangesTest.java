@@ -34,9 +34,11 @@ class FutureChangesTest extends InEverySession {
     @MethodSource("withWorkers")
     void aCancelledFutureTakesWithItWhatOnlyItNeededAndWhatNeedsIt(Session session) throws Exception {
         try (OpenGraph graph = session.open()) {
-            TaskFuture<Integer> both = graph.submit(Task.combine(Gates::add, gate.waiting(), other.waiting()));
+            Task<Integer> first = gate.waiting();
+            Task<Integer> second = other.waiting();
+            TaskFuture<Integer> both = graph.submit(Task.combine(Gates::add, first, second));
             TaskFuture<String> behind = graph.submit(both.task().map(Gates::text));
-            TaskFuture<String> beside = graph.submit(other.waiting().map(Gates::text));
+            TaskFuture<String> beside = graph.submit(second.map(Gates::text));
             assertThat(state(beside)).isIn(State.WAITING, State.DISPATCHED);
             gate.entered.get();
             other.entered.get();
@@ -53,7 +55,7 @@ class FutureChangesTest extends InEverySession {
             assertThat(beside.cancel()).isFalse();
 
             gate.open();
-            assertThat(graph.submit(gate.waiting().map(Gates::text)).await())
+            assertThat(graph.submit(first.map(Gates::text)).await())
                     .as("needs what was skipped")
                     .isEqualTo("#1");
             assertThatThrownBy(both::await).isInstanceOf(TaskCancelledException.class);

@@ -107,7 +107,9 @@ class PartsTest extends InEverySession {
     @MethodSource("all")
     void partsAreNoTasksAndOnlyReadersOfTheSamePartAreMerged(Session session) {
         List<Task<String>> readers = Stream.of(0, 2, 0)
-                .map(index -> Task.part(later(1), index).map(String::strip))
+                .map(index -> Task.part(later(1).mergeable(), index)
+                        .map(String::strip)
+                        .mergeable())
                 .toList();
         GraphHandle<List<String>> graph = session.submit(Task.gather(readers));
         assertThat(graph.await()).containsExactly("a", "c", "a");

@@ -345,13 +345,15 @@ class ReplayTest extends OnOneSlot {
     }
 
     @Test
-    void equalTasksThatTurnOutToHaveEffectsFailBeforeTheEffect() {
-        Supplier<Task<Integer>> byStep = () -> Task.call(() -> inside(charging("tea")));
+    void mergedTasksThatTurnOutToHaveEffectsFailBeforeTheEffect() {
+        Supplier<Task<Integer>> byStep =
+                () -> Task.call(() -> inside(charging("tea"))).mergeable();
         inEach(session -> {
-            assertThatThrownBy(() -> session.compute(List.of(line("tea"), line("tea"))))
-                    .hasMessageContaining("impure()");
+            assertThatThrownBy(() -> session.compute(
+                            List.of(line("tea").mergeable(), line("tea").mergeable())))
+                    .hasMessageContaining("mergeable()");
             assertThatThrownBy(() -> session.compute(List.of(byStep.get(), byStep.get())))
-                    .hasMessageContaining("impure()");
+                    .hasMessageContaining("mergeable()");
             assertThat(LEDGER).isEmpty();
         });
     }
@@ -367,10 +369,11 @@ class ReplayTest extends OnOneSlot {
     }
 
     @Test
-    void aFutureThatEqualsOneWithAnEffectIsRefused() {
+    void aFutureThatIsMergedWithOneThatHadAnEffectIsRefused() {
         OpenGraph graph = node.akkord().open();
-        graph.submit(line("tea")).await();
-        assertThatThrownBy(() -> graph.submit(line("tea")).await()).hasMessageContaining("impure()");
+        graph.submit(line("tea").mergeable()).await();
+
+        assertThatThrownBy(() -> graph.submit(line("tea").mergeable()).await()).hasMessageContaining("mergeable()");
         assertThat(LEDGER).containsExactly("tea");
     }
 }

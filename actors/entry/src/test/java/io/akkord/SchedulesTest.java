@@ -178,18 +178,22 @@ class SchedulesTest {
     }
 
     @Test
-    void aBackfillRunsEachMissingTimeOnceAndInOrderAlsoAfterTheWorkHasChanged() {
+    void aBackfillRunsEachMissingTimeOnceAndInOrderAndFailsIfARunHasOtherWork() {
         schedule(HOURLY.withOverlap(Overlap.SKIP), 1);
         akkord.advance(Duration.ofMinutes(70));
         GraphHandle<Void> job = schedule(HOURLY.withOverlap(Overlap.SKIP), 2);
 
-        List<GraphId> runs = Results.await(job.backfill(hour(-1), hour(1), "ada"));
+        assertThatThrownBy(() -> Results.await(job.backfill(hour(-1), hour(1), "ada")))
+                .hasMessageContainingAll(
+                        "1 of the 3 runs",
+                        "former tasks or code",
+                        Schedule.runOf("job", hour(1)).value());
         akkord.advance(Duration.ofMinutes(10));
-        Results.await(job.backfill(hour(-2), hour(0), "ada"));
+        List<GraphId> runs = Results.await(job.backfill(hour(-2), hour(0), "ada"));
         akkord.advance(Duration.ofMinutes(10));
 
         assertThat(lines()).isEqualTo("+1 -1 +-1 --1 +0 -0 +-2 --2");
-        assertThat(runs).hasSize(3).startsWith(Schedule.runOf("job", hour(-1)));
+        assertThat(runs).hasSize(3).startsWith(Schedule.runOf("job", hour(-2)));
         assertThat(status(job).message().orElseThrow()).doesNotContain("refused", "dropped");
     }
 

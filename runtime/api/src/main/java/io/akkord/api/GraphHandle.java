@@ -237,7 +237,8 @@ public interface GraphHandle<T> {
      *
      * <p>The stage completes when the request is recorded in the journal, which may be before the runs exist. It fails
      * with {@link GraphRejectedException} in the same cases as {@link #trigger}, if the range contains no scheduled time
-     * or a future one, and if more than 1,000 runs would then be waiting.
+     * or a future one, and if more than 1,000 runs would then be waiting. It also fails if a run in the range
+     * exists with other tasks or code; the missing runs then start nevertheless.
      *
      * @param from the start of the range, inclusive
      * @param to the end of the range, inclusive

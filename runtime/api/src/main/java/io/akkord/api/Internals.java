@@ -3,10 +3,12 @@ package io.akkord.api;
 import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.Awaited;
 import io.akkord.api.internal.Choice;
+import io.akkord.api.internal.Snapshot;
 import io.akkord.api.internal.scratch.ScratchFile;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Found by name through {@link io.akkord.api.internal.Access}. */
 final class Internals implements ApiAccess {
@@ -64,5 +66,15 @@ final class Internals implements ApiAccess {
     @Override
     public Portable<?> portableNamed(byte[] name) {
         return Portable.named(name);
+    }
+
+    @Override
+    public boolean isMergeable(Task<?> task) {
+        return task.isMergeable();
+    }
+
+    @Override
+    public @Nullable Snapshot snapshot(Task<?> task) {
+        return task.snapshot();
     }
 }

@@ -29,7 +29,7 @@ public interface OpenGraph extends AutoCloseable {
      * Adds a task and its dependencies to the graph and returns the task's future. Results that the graph still holds
      * are reused.
      *
-     * <p>Equal pure tasks are merged, so submitting a failed or cancelled task again does not run it again. Call
+     * <p>Submitting the {@code Task} object of a failed or cancelled task again does not run it again. Call
      * {@link TaskFuture#retry} instead. An inline session runs the task before this method returns, unless the task
      * waits for a timer or signal.
      *

@@ -72,7 +72,7 @@ public interface Session extends AutoCloseable {
 
     /**
      * Runs a task and all its dependencies, blocks until they finish, and returns the task's result. Independent tasks
-     * can run in parallel, and equal pure tasks run once. The graph is cancelled if the caller is interrupted or the
+     * can run in parallel. The graph is cancelled if the caller is interrupted or the
      * session is closed. Use {@link #compute(String, Task)} for work that should resume after a restart of the program.
      *
      * <pre>{@code

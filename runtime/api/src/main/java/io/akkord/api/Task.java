@@ -1,10 +1,12 @@
 package io.akkord.api;
 
 import io.akkord.api.internal.Awaited;
+import io.akkord.api.internal.CheckReturnValue;
 import io.akkord.api.internal.Choice;
 import io.akkord.api.internal.Declaration;
 import io.akkord.api.internal.ExchangeInputs;
 import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.Snapshot;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,12 +31,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Arguments and results can be numbers, strings, booleans, arrays, collections, records and ordinary classes. An
  * argument that cannot be serialized is rejected at submission, and the error reports the path of the offending field.
  *
- * <p>Tasks are pure by default. Within one submission, pure tasks without keys are merged if they have the same
- * operation and inputs, and a lost result may be recomputed. Use {@link #impure()} for a task that is not
+ * <p>Two {@code Task} objects are two tasks, even if they make the same call, unless they are {@link #mergeable()}.
+ * A task has its arguments and captured values as they were when it was built.
+ *
+ * <p>Tasks are pure by default, so a lost result may be computed again. Use {@link #impure()} for a task that is not
  * deterministic, and {@link #effect()} for a task that changes an external system.
  *
  * @param <T> the type of the result
  */
+@CheckReturnValue
 public final class Task<T> {
 
     /**
@@ -84,6 +89,11 @@ public final class Task<T> {
     private final Optional<Object> literal;
     private final Optional<String> key;
     private final TaskOptions options;
+    private final boolean isMergeable;
+
+    /** Of the value of a literal, or of what the operation has captured; null if that cannot change. */
+    private final @Nullable Snapshot snapshot;
+
     private final int hash = CreationOrder.next();
 
     private Task(
@@ -91,14 +101,27 @@ public final class Task<T> {
             Optional<Operation> operation,
             List<Task<?>> inputs,
             Optional<Object> literal,
-            Optional<String> key,
-            TaskOptions options) {
+            TaskOptions options,
+            @Nullable Snapshot snapshot) {
         this.kind = kind;
         this.operation = operation;
         this.inputs = inputs;
         this.literal = literal;
+        this.key = Optional.empty();
+        this.options = options;
+        this.isMergeable = false;
+        this.snapshot = snapshot;
+    }
+
+    private Task(Task<T> original, Optional<String> key, TaskOptions options, boolean isMergeable) {
+        this.kind = original.kind;
+        this.operation = original.operation;
+        this.inputs = original.inputs;
+        this.literal = original.literal;
+        this.snapshot = original.snapshot;
         this.key = key;
         this.options = options;
+        this.isMergeable = isMergeable;
     }
 
     static <R> Task<R> of(Kind kind, Optional<Operation> operation, List<Task<?>> inputs) {
@@ -107,8 +130,8 @@ public final class Task<T> {
                 operation,
                 inputs,
                 Optional.empty(),
-                Optional.empty(),
-                marked(kind, operation, TaskOptions.DEFAULT));
+                marked(kind, operation, TaskOptions.DEFAULT),
+                Snapshot.ofCaptured(operation));
     }
 
     private static TaskOptions marked(Kind kind, Optional<Operation> operation, TaskOptions options) {
@@ -127,7 +150,8 @@ public final class Task<T> {
 
     @SuppressWarnings("NullAway") // a literal refuses null
     private static Task<?> argument(Operation operation, @Nullable Object value) {
-        return literal(value == null && Declaration.of(operation).isPresent() ? Declaration.Argument.NULL : value);
+        return literal(
+                value == null && Declaration.of(operation).isPresent() ? Declaration.Argument.NULL : value, operation);
     }
 
     static Task<?> keyed(String key, Kind kind, Operation operation, List<Task<?>> inputs) {
@@ -135,8 +159,7 @@ public final class Task<T> {
     }
 
     /**
-     * Returns a task whose result is the given value. The value is read at submission, so pass a copy of any array that
-     * you will overwrite before then.
+     * Returns a task whose result is the given value. Later changes to the value do not affect the task.
      *
      * <p>The value is embedded in the tasks that use it. For a large input that many graphs share, use
      * {@link Session#scatter}, which stores the value once.
@@ -145,18 +168,25 @@ public final class Task<T> {
      * @throws IllegalArgumentException if the value is null; use an {@code Optional} for an absent value
      */
     public static <T> Task<T> literal(T value) {
+        return literal(value, null);
+    }
+
+    private static <T> Task<T> literal(T value, @Nullable Operation reader) {
         if (value == null) {
             throw new IllegalArgumentException("the literal is null; pass an Optional or a placeholder value");
         }
         return new Task<>(
-                Kind.LITERAL, Optional.empty(), List.of(), Optional.of(value), Optional.empty(), TaskOptions.DEFAULT);
+                Kind.LITERAL,
+                Optional.empty(),
+                List.of(),
+                Optional.of(value),
+                TaskOptions.DEFAULT,
+                Snapshot.ofValue(value, reader));
     }
 
     /**
      * Returns a lazy task that calls an operation without arguments.
      *
-     * <p>Equal pure tasks of one submission run only once. If the operation reads a clock or draws random numbers, mark
-     * the task with {@link #impure()} so that each task gets its own result.
      */
     public static <R> Task<R> call(Operation0<R> operation) {
         return of(Kind.CALL, Optional.of(operation), List.of());
@@ -164,8 +194,8 @@ public final class Task<T> {
 
     /**
      * Returns a lazy task that calls the operation with the given argument. The operation runs on a worker when a
-     * session computes this task or a task that depends on it. The argument is copied at
-     * submission. To pass the result of another task instead, use {@link #map} or {@code combine}.
+     * session computes this task or a task that depends on it. The argument is copied
+     * now. To pass the result of another task instead, use {@link #map} or {@code combine}.
      *
      * <pre>{@code
      * Task<Integer> length = Task.call(String::length, "tea");
@@ -503,8 +533,7 @@ public final class Task<T> {
     }
 
     static <T> Task<T> selecting(Task<?> whole, int index) {
-        return new Task<>(
-                Kind.PART, Optional.empty(), List.of(whole), Optional.of(index), Optional.empty(), TaskOptions.DEFAULT);
+        return new Task<>(Kind.PART, Optional.empty(), List.of(whole), Optional.of(index), TaskOptions.DEFAULT, null);
     }
 
     /**
@@ -742,7 +771,8 @@ public final class Task<T> {
 
     private static <T> Task<T> choosing(Choice choice, Optional<Operation> operation, List<Task<?>> inputs) {
         Kind kind = operation.isPresent() ? Kind.GROW : Kind.GATHER;
-        return new Task<>(kind, operation, inputs, Optional.of(choice), Optional.empty(), TaskOptions.DEFAULT);
+        return new Task<>(
+                kind, operation, inputs, Optional.of(choice), TaskOptions.DEFAULT, Snapshot.ofCaptured(operation));
     }
 
     /**
@@ -849,13 +879,7 @@ public final class Task<T> {
     }
 
     static <T> Task<T> awaiting(Awaited what, Task<?>... inputs) {
-        return new Task<>(
-                Kind.AWAIT,
-                Optional.empty(),
-                List.of(inputs),
-                Optional.of(what),
-                Optional.empty(),
-                TaskOptions.DEFAULT);
+        return new Task<>(Kind.AWAIT, Optional.empty(), List.of(inputs), Optional.of(what), TaskOptions.DEFAULT, null);
     }
 
     static String nameOf(Class<?> type) {
@@ -877,24 +901,22 @@ public final class Task<T> {
             throw new IllegalArgumentException(
                     "a key must have 1 to 1000 characters and no NUL; this one has " + stored.length() + " characters");
         }
-        return new Task<>(kind, operation, inputs, literal, Optional.of(stored), options);
+        return new Task<>(this, Optional.of(stored), options, isMergeable);
     }
 
     /**
      * Returns a copy in which the given options replace all current options. A delay or a wait for a signal remains
-     * impure, so it is not merged with equal tasks, and a {@link Step} or {@link Workflow} keeps its mark.
+     * impure, and a {@link Step} or {@link Workflow} keeps its mark.
      *
      * @param value the complete options; derive them from {@link #options()} to keep an earlier retry policy or
      *     {@code effect()} marker
      */
     public Task<T> withOptions(TaskOptions value) {
         return new Task<>(
-                kind,
-                operation,
-                inputs,
-                literal,
+                this,
                 key,
-                kind == Kind.AWAIT && options.impure() ? value.asImpure() : marked(kind, operation, value));
+                kind == Kind.AWAIT && options.impure() ? value.asImpure() : marked(kind, operation, value),
+                isMergeable);
     }
 
     /**
@@ -1021,8 +1043,8 @@ public final class Task<T> {
     }
 
     /**
-     * Returns a copy that is marked as not deterministic, for example because it reads a clock or a database. An impure
-     * task is never merged with equal tasks. Its result reaches other tasks and clients only after its completion is
+     * Returns a copy that is marked as not deterministic, for example because it reads a clock or a database. Its result
+     * reaches other tasks and clients only after its completion is
      * recorded, and a recorded task never runs again. Use {@link #effect()} if the operation changes an external
      * system.
      */
@@ -1052,6 +1074,25 @@ public final class Task<T> {
      */
     public Task<T> effect() {
         return withOptions(options.asEffect());
+    }
+
+    /**
+     * Returns a copy that is one task with every equal mergeable task of its graph. Tasks are equal if they have the same
+     * operation, arguments, options and input tasks. An impure task is never merged.
+     *
+     * <p>This corresponds to {@code pure=True} in Dask. Use it where a recursion builds the same call many times.
+     */
+    public Task<T> mergeable() {
+        return new Task<>(this, key, options, true);
+    }
+
+    boolean isMergeable() {
+        return isMergeable;
+    }
+
+    @Nullable
+    Snapshot snapshot() {
+        return snapshot;
     }
 
     /**

@@ -67,7 +67,7 @@ public interface TaskFuture<T> {
 
     /**
      * Cancels this task, its dependents, and the dependencies that no other future needs. Running tasks are
-     * interrupted, and callers that wait for them receive a {@link TaskCancelledException}. Futures of equal tasks
+     * interrupted, and callers that wait for them receive a {@link TaskCancelledException}. Futures of one task
      * share one task and are cancelled together. The call blocks until the cancellation is recorded.
      *
      * @return true if the task is now cancelled; false if the task or its graph had already finished, or if the task is

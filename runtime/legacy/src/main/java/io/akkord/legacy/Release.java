@@ -42,6 +42,6 @@ public enum Release {
 
     /** Returns what the graphs of this release meant, as explicit options. */
     public Conventions conventions() {
-        return new Conventions(Optional.of(text), !isAtLeast(V0_4), isAtLeast(V0_4), isAtLeast(V0_3));
+        return new Conventions(Optional.of(text), !isAtLeast(V0_4), isAtLeast(V0_4), isAtLeast(V0_3), true, true);
     }
 }

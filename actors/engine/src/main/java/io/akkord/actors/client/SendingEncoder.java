@@ -4,7 +4,9 @@ import io.akkord.api.Attributes;
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Snapshot;
 import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
@@ -59,8 +61,8 @@ final class SendingEncoder implements ValueEncoder {
                         "operation " + spec.displayName()
                                 + " was written in jshell, but its session was not opened there; call Akkord.connect() in the shell");
             }
-            // The shell changes classes in place, behind their fingerprints: their bytes are compared instead.
-            return spec.withFingerprint(0);
+            // The shell changes classes in place, so workers compare no fingerprints of them.
+            return spec.isVersioned() ? spec : spec.withFingerprint(0);
         }
         if (sources.contains(operation.getClass()) || !ProgramOrigin.isUsers(operation.getClass())) {
             return spec;
@@ -76,6 +78,16 @@ final class SendingEncoder implements ValueEncoder {
     @Override
     public Task<?> asStored(Task<?> task) {
         return encoder.asStored(task);
+    }
+
+    @Override
+    public Conventions conventions() {
+        return encoder.conventions();
+    }
+
+    @Override
+    public Object restore(Snapshot snapshot, Object present) {
+        return encoder.restore(snapshot, present);
     }
 
     @Override

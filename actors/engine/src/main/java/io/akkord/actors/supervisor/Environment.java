@@ -14,8 +14,8 @@ import io.akkord.core.supervisor.DeployPolicy;
 import io.akkord.core.supervisor.SchedulerSettings;
 import io.akkord.core.supervisor.host.IdleSupervisorRetention;
 import io.akkord.core.supervisor.host.SupervisorSettings;
+import io.akkord.execution.operation.SubmittedValues;
 import io.akkord.execution.space.SpaceGauge;
-import io.akkord.execution.value.ValueCodec;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -82,6 +82,6 @@ public record Environment(
                 scheduling.rootMemoryPercent(),
                 settings.storage().bytesPerSecond(),
                 scheduling.executingDeaths(),
-                new DeployPolicy(scheduling.acceptsChangedCode(), ValueCodec::haveSameContent));
+                new DeployPolicy(scheduling.acceptsChangedCode(), new SubmittedValues()));
     }
 }

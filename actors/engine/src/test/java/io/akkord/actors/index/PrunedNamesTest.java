@@ -224,8 +224,8 @@ class PrunedNamesTest {
         long ended = kept.endedMillis() - Duration.ofDays(31).toMillis();
         keepName(
                 index,
-                IndexCodec.encode(
-                        new NameRecord(kept.status(), ended, kept.content(), kept.provenance(), kept.outputs())));
+                IndexCodec.encode(new NameRecord(
+                        kept.status(), ended, kept.content(), kept.code(), kept.provenance(), kept.outputs())));
 
         session().compute("old", payment("long ago"));
         assertThat(Ops.runs("long ago")).isEqualTo(2);
@@ -235,6 +235,26 @@ class PrunedNamesTest {
         assertThat(Patience.get(index.name(new GraphId("old"))))
                 .as("the record of the second graph")
                 .isPresent();
+    }
+
+    private static int rate;
+
+    private static int charge(int amount) {
+        return amount * rate;
+    }
+
+    @Test
+    void aPrunedNameIsRefusedForTheSameTasksWithAnotherStaticSetting() {
+        rate = 2;
+        session().compute("rated", Task.call(PrunedNamesTest::charge, 5));
+        prune("rated");
+        assertThat(session().compute("rated", Task.call(PrunedNamesTest::charge, 5)))
+                .isEqualTo(10);
+
+        rate = 3;
+
+        assertThatThrownBy(() -> session().compute("rated", Task.call(PrunedNamesTest::charge, 5)))
+                .hasMessageContaining("its code or a static field that it reads has changed");
     }
 
     @Test

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 class BoundValuesTest {
 
-    private static final Conventions LENIENT = new Conventions(Optional.empty(), true, true, true);
+    private static final Conventions LENIENT = Conventions.LENIENT;
 
     private static final ClassLoader LOADER = BoundValuesTest.class.getClassLoader();
     private static final String HERE = BoundValuesTest.class.getName();

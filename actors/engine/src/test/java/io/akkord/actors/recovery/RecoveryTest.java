@@ -1,6 +1,7 @@
 package io.akkord.actors.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.ActorRef;
 import akka.actor.ActorRefWithCell;
@@ -31,12 +32,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is left when a node's actor system ends without a word, or the whole process. */
 class RecoveryTest {
@@ -165,6 +170,35 @@ class RecoveryTest {
         assertThat(Ops.runs("text checkpointed" + LARGE)).as("stored").isEqualTo(1);
         for (int i = 0; i < 20; i++) {
             assertThat(Ops.runs("process " + i)).as("in the journal").isEqualTo(1);
+        }
+    }
+
+    private static String randomText() {
+        return UUID.randomUUID().toString().repeat(LARGE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLostResultThatDiffersWhenItIsComputedAgainFailsOnlyIfTwoTasksReadIt(boolean hasTwoReaders) {
+        String name = "differs-" + hasTwoReaders;
+        Task<String> random = Task.call(RecoveryTest::randomText);
+        Task<String> held = Task.combine(Ops::hold3, Task.literal(name), random, Task.literal(""));
+        Task<Integer> other = hasTwoReaders ? random.map(String::hashCode) : Task.call(String::length, name);
+        GraphHandle<?> before = node.session()
+                .submit(new Graph(new LinkedHashMap<>(Map.of("other", other, "held", held))), named(name));
+        Ops.gate(name).awaitArrival();
+        Conditions.until(before, status -> status.recorded() == 2);
+
+        crashProcess();
+        Ops.gate(name).open();
+
+        CompletionStage<?> result = attach(name).result("held");
+        if (hasTwoReaders) {
+            assertThatThrownBy(() -> Patience.get(result))
+                    .hasStackTraceContaining("randomText returned a different one when it ran again")
+                    .hasStackTraceContaining("impure()");
+        } else {
+            assertThat(Patience.get(result)).isEqualTo(name + " " + 36 * LARGE);
         }
     }
 

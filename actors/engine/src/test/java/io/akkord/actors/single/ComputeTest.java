@@ -118,21 +118,21 @@ class ComputeTest {
     }
 
     @Test
-    void theSameOperationOnTheSameInputsIsOneTask() {
-        Task<String> one = Task.call(Ops::counted, "cse");
-        Task<String> same = Task.call(Ops::counted, "cse");
+    void mergeableTasksOfOneOperationAndInputsAreOneTask() {
+        Task<String> one = Task.call(Ops::counted, "cse").mergeable();
+        Task<String> same = Task.call(Ops::counted, "cse").mergeable();
         assertThat(session.compute(Task.combine(Ops::concat, one, same))).isEqualTo("(csecse)");
         assertThat(Ops.runs("cse")).isEqualTo(1);
     }
 
     @Test
     void anImpureTaskRunsAsOftenAsItIsAskedFor() {
-        Task<Integer> one = Task.call(Ops::numbered, "impure").impure();
-        Task<Integer> two = Task.call(Ops::numbered, "impure").impure();
+        Task<Integer> one = Task.call(Ops::numbered, "impure draws").impure();
+        Task<Integer> two = Task.call(Ops::numbered, "impure draws").impure();
         assertThat(session.compute(List.of(one, two))).containsExactlyInAnyOrder(1, 2);
         assertThat(session.compute(one)).isEqualTo(3);
         assertThat(session.compute(Task.combine(Integer::sum, one, one))).isEqualTo(8);
-        assertThat(Ops.runs("impure")).isEqualTo(4);
+        assertThat(Ops.runs("impure draws")).isEqualTo(4);
     }
 
     @Test

@@ -51,11 +51,12 @@ class OpenGraphTest {
     @Test
     void whatTheGraphHasIsNotRunAgain() {
         try (OpenGraph graph = session.open(GraphOptions.DEFAULT)) {
-            Task<String> task = Task.call(Ops::counted, "reused");
+            Task<String> task = Task.call(Ops::counted, "reused").mergeable();
             assertThat(Patience.get(graph.submit(task).result())).isEqualTo("reused");
             assertThat(Patience.get(graph.submit(task).result())).isEqualTo("reused");
             assertThat(Patience.get(
-                            graph.submit(Task.call(Ops::counted, "reused")).result()))
+                            graph.submit(Task.call(Ops::counted, "reused").mergeable())
+                                    .result()))
                     .isEqualTo("reused");
             TaskFuture<String> keyed = graph.submit(task.map(Ops::counted).withKey("keyed"));
             assertThat(keyed.key()).isEqualTo("keyed");

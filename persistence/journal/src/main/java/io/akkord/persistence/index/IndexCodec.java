@@ -79,6 +79,7 @@ public final class IndexCodec {
         out.oneByte(name.outputs().isPresent() ? 1 : 0);
         name.outputs().ifPresent(outputs -> write(out, outputs));
         AttributeCodec.write(out, name.status().attributes());
+        out.fixedLong(name.code());
         String key = name.status().id().key();
         return new StoredName(key, name.endedMillis(), withChecksum(key, name.endedMillis(), out));
     }
@@ -93,7 +94,12 @@ public final class IndexCodec {
             Optional<Map<String, Output>> outputs = in.oneByte() == 0 ? Optional.empty() : Optional.of(outputs(in));
             Attributes attributes = in.atEnd() ? Attributes.NONE : AttributeCodec.read(in);
             return new NameRecord(
-                    status.withAttributes(attributes), stored.endedMillis(), content, provenance, outputs);
+                    status.withAttributes(attributes),
+                    stored.endedMillis(),
+                    content,
+                    in.atEnd() ? 0 : in.fixedLong(),
+                    provenance,
+                    outputs);
         } catch (IllegalArgumentException | SchemaException e) {
             throw new IndexUnusableException(
                     "the record of the name " + stored.key() + " cannot be read: " + e.getMessage()

@@ -10,6 +10,7 @@ import io.akkord.api.internal.scratch.ScratchFile;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The package-private members of {@code io.akkord.api} that other packages need. */
 public interface ApiAccess {
@@ -37,4 +38,9 @@ public interface ApiAccess {
     String checkLimitName(String name);
 
     Portable<?> portableNamed(byte[] name);
+
+    boolean isMergeable(Task<?> task);
+
+    @Nullable
+    Snapshot snapshot(Task<?> task);
 }

@@ -1,8 +1,12 @@
 package io.akkord.bag;
 
+import io.akkord.api.GraphNotFoundException;
+import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
+import io.akkord.api.Results;
 import io.akkord.api.Task;
+import io.akkord.api.internal.CurrentSession;
 import io.akkord.bag.internal.plan.BagPlan;
 import io.akkord.storage.StoredFile;
 import java.util.List;
@@ -116,7 +120,23 @@ public sealed class Actions<T> permits Bag {
      * @see Bag#repartition
      */
     public List<StoredFile> write(Output output) {
-        return compute(planned().write(output));
+        // The replay of a task is meant to get the earlier result.
+        boolean isRepeated = graph != null && !CurrentSession.isBound() && exists(graph);
+        List<StoredFile> written = compute(planned().write(output));
+        if (isRepeated && !bags.session().compute(output.holding(written))) {
+            throw new GraphRejectedException(
+                    "the graph \"" + graph
+                            + "\" has written its output before, but those files have changed or are gone. Choose another name, or delete the graph to write them again");
+        }
+        return written;
+    }
+
+    private boolean exists(String name) {
+        try {
+            return Results.await(bags.session().attach(name).status()).tasks() > 0;
+        } catch (GraphNotFoundException _) {
+            return false;
+        }
     }
 
     final BagTasks<T> planned() {

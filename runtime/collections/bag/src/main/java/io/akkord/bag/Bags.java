@@ -187,6 +187,7 @@ public final class Bags {
         requireAtLeast(1, partitions, "number of partitions");
         List<T> all = new ArrayList<>(records);
         return fromPartitions(BagPlanner.chunks(all, (all.size() - 1) / partitions + 1).stream()
+                .map(chunk -> chunk.stream().toList())
                 .map(Task::literal)
                 .toList());
     }

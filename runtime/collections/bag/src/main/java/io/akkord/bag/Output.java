@@ -4,6 +4,8 @@ import io.akkord.api.Task;
 import io.akkord.bag.internal.file.InputListing;
 import io.akkord.bag.internal.file.LineWriter;
 import io.akkord.storage.Compression;
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.OutputFolder;
 import java.util.List;
 
@@ -64,6 +66,11 @@ public final class Output {
                 ? opened
                 : Task.combine(InputListing::requireUnchanged, opened, Task.literal(replaced))
                         .impure();
+    }
+
+    /** Returns a task that tells whether the directory has exactly these files. */
+    Task<Boolean> holding(List<StoredFile> files) {
+        return Task.call(OutputFolder::holds, Storage.absolute(folder), files);
     }
 
     <T> LineWriter<T> writer(int firstPartition, int partitions) {

@@ -20,6 +20,9 @@ public final class AttributeKeys {
     /** The graph waits for code, has run no operation and holds no signal, so another graph can take its place. */
     public static final Key<Boolean> REPLACEABLE = flag("replaceable");
 
+    /** Of a schedule and of its runs: a hash of the tasks of a run and of their code. */
+    public static final Key<String> WORK = text("work");
+
     /** A submission was refused because its parts came from two clients, so it can be sent again. */
     public static final Key<Boolean> MIXED_PARTS = flag("mixed-parts");
 

@@ -45,6 +45,7 @@ public final class CapturedValues {
                 operation.fingerprint(),
                 operation.lambda(),
                 operation.steps(),
-                operation.program());
+                operation.program(),
+                operation.statics());
     }
 }

@@ -199,9 +199,10 @@ public final class CompiledGraph {
         return operationTable.get(row);
     }
 
-    /** From now on the operation of a row has this code. */
+    /** From now on the operation of a row has this code, whose static fields may have other values. */
     public void acceptCode(int row, long fingerprint) {
-        operationTable.set(row, operationTable.get(row).withFingerprint(fingerprint));
+        operationTable.set(
+                row, operationTable.get(row).withFingerprint(fingerprint).withStatics(List.of()));
     }
 
     /** From now on the graph runs with the sent code that has this hash. */

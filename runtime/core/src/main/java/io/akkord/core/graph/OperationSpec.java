@@ -3,6 +3,7 @@ package io.akkord.core.graph;
 import io.akkord.api.internal.Awaited;
 import io.akkord.api.internal.Declaration;
 import java.lang.invoke.MethodHandleInfo;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,11 +15,12 @@ import java.util.Optional;
  * @param signature descriptor of the method, such as {@code (IJ)Lexample/Matrix;}
  * @param methodKind kind of method handle as in {@code java.lang.invoke.MethodHandleInfo}; 0 for a record
  * @param captured captured arguments, or the record itself, as encoded values; empty if none
- * @param fingerprint hash of the class file that holds the code; 0 if there is none
+ * @param fingerprint a {@link CodeFingerprint}, or the hash of the class file that holds the code; 0 if there is none
  * @param lambda whether the name was made by the compiler, so that it may change on recompilation
  * @param steps for {@link Kind#FUSED}: the operations (table numbers) run one after the other, each on the result of
  *     the one before
  * @param program in the first row of a graph, the code that was sent with it; else {@link ProgramCode#NONE}
+ * @param statics the static fields that a worker compares before it runs the operation
  */
 public record OperationSpec(
         Kind kind,
@@ -30,7 +32,8 @@ public record OperationSpec(
         long fingerprint,
         boolean lambda,
         int[] steps,
-        ProgramCode program) {
+        ProgramCode program,
+        List<StaticValue> statics) {
 
     /** A row that says nothing of its program. */
     public OperationSpec(
@@ -53,7 +56,8 @@ public record OperationSpec(
                 fingerprint,
                 lambda,
                 steps,
-                ProgramCode.NONE);
+                ProgramCode.NONE,
+                List.of());
     }
 
     /** How inputs reach the operation. Journals hold the position of a constant: new ones go to the end. */
@@ -194,7 +198,17 @@ public record OperationSpec(
 
     public OperationSpec withKind(Kind other) {
         return new OperationSpec(
-                other, className, methodName, signature, methodKind, captured, fingerprint, lambda, steps, program);
+                other,
+                className,
+                methodName,
+                signature,
+                methodKind,
+                captured,
+                fingerprint,
+                lambda,
+                steps,
+                program,
+                statics);
     }
 
     /** Operations of the table, run one after the other. */
@@ -205,18 +219,68 @@ public record OperationSpec(
     /** The same operation with code that its user has accepted in place of what was submitted. */
     public OperationSpec withFingerprint(long accepted) {
         return new OperationSpec(
-                kind, className, methodName, signature, methodKind, captured, accepted, lambda, steps, program);
+                kind,
+                className,
+                methodName,
+                signature,
+                methodKind,
+                captured,
+                accepted,
+                lambda,
+                steps,
+                program,
+                statics);
     }
 
     /** The same lambda under the name that it has in another build of its class. */
     public OperationSpec withMethodName(String name) {
         return new OperationSpec(
-                kind, className, name, signature, methodKind, captured, fingerprint, lambda, steps, program);
+                kind, className, name, signature, methodKind, captured, fingerprint, lambda, steps, program, statics);
     }
 
     public OperationSpec withProgram(ProgramCode code) {
         return new OperationSpec(
-                kind, className, methodName, signature, methodKind, captured, fingerprint, lambda, steps, code);
+                kind,
+                className,
+                methodName,
+                signature,
+                methodKind,
+                captured,
+                fingerprint,
+                lambda,
+                steps,
+                code,
+                statics);
+    }
+
+    public OperationSpec withStatics(List<StaticValue> values) {
+        return new OperationSpec(
+                kind,
+                className,
+                methodName,
+                signature,
+                methodKind,
+                captured,
+                fingerprint,
+                lambda,
+                steps,
+                program,
+                values);
+    }
+
+    /** The values of static fields that belong to the work which the operation stands for. */
+    public List<StaticValue> settings() {
+        return statics.stream().filter(StaticValue::isSetting).toList();
+    }
+
+    /** Whether a name is bound to this version of the operation's code, which is not so for a declared one. */
+    public boolean isVersioned() {
+        return CodeFingerprint.coversProgram(fingerprint);
+    }
+
+    /** Whether the runtime or one of Akkord's libraries has this operation. */
+    public boolean isOfAkkord() {
+        return belongsToLibrary() || (className.isEmpty() && !isDeclared());
     }
 
     boolean namesProgram() {

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 
 /**
  * Whether a segment asks for the same work as one that a graph has already: the same operations on the same inputs under
- * the same names. The version of an operation's code is no part of that. Both must continue graphs that were the same
+ * the same names. The versions of the operations are left to {@link CodeComparison}. Both must continue graphs that were the same
  * before them, so that rows and task numbers mean the same.
  */
 public final class SegmentComparison {
@@ -36,7 +36,8 @@ public final class SegmentComparison {
             CompiledGraph graph, GraphSegment known, GraphSegment given, ValueComparison values) {
         return new SegmentComparison(graph, known, given, values)
                 .firstDifference()
-                .map(difference -> "the name is already used by a different graph: " + difference
+                .map(difference -> "the name is already used by a different graph: "
+                        + values.causeOfDifference(known, given).orElse(difference)
                         + ". A name identifies the first graph that was submitted under it; choose another name");
     }
 
@@ -64,15 +65,9 @@ public final class SegmentComparison {
     }
 
     private String differenceOf(int i) {
-        OperationSpec before = operation(known, i);
-        OperationSpec now = operation(given, i);
-        if (known.operations()[i] != given.operations()[i] || !isSameFunction(before, now)) {
-            return now.displayName().equals(before.displayName())
-                    ? "calls another function, or the same function with other values"
-                    : "calls " + now.displayName() + ", not " + before.displayName();
-        }
-        if (!isSameCaptured(before, now)) {
-            return "has captured different values";
+        String ofFunction = differenceOf(known.operations()[i], given.operations()[i]);
+        if (!ofFunction.isEmpty()) {
+            return ofFunction;
         }
         if (!name(known, i).equals(name(given, i))) {
             return "had the key " + name(known, i);
@@ -89,9 +84,29 @@ public final class SegmentComparison {
         return isSameOptions(i) ? "" : "has different options";
     }
 
-    /** The rows of earlier segments are the graph's. */
+    private String differenceOf(int knownRow, int givenRow) {
+        OperationSpec before = operationAt(known, knownRow);
+        OperationSpec now = operationAt(given, givenRow);
+        for (int step = 0; step < Math.min(before.steps().length, now.steps().length); step++) {
+            String difference = differenceOf(before.steps()[step], now.steps()[step]);
+            if (!difference.isEmpty()) {
+                return difference;
+            }
+        }
+        if (knownRow != givenRow || !isSameFunction(before, now)) {
+            return now.displayName().equals(before.displayName())
+                    ? "calls another function, or the same function with other values"
+                    : "calls " + now.displayName() + ", not " + before.displayName();
+        }
+        return isSameCaptured(before, now) ? "" : "has captured different values";
+    }
+
     private OperationSpec operation(GraphSegment segment, int i) {
-        int row = segment.operations()[i];
+        return operationAt(segment, segment.operations()[i]);
+    }
+
+    /** The rows of earlier segments are the graph's. */
+    private OperationSpec operationAt(GraphSegment segment, int row) {
         return row < segment.firstOperation()
                 ? graph.operationAt(row)
                 : segment.operationTable().get(row - segment.firstOperation());

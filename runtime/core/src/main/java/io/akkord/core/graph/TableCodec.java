@@ -19,6 +19,9 @@ public final class TableCodec {
     /** Added to the kind of an operation that is followed by its program. */
     private static final int WITH_PROGRAM = 192;
 
+    /** Added to the kind of an operation that ends with the values of static fields. */
+    private static final int WITH_STATICS = 256;
+
     private static final int IMPURE = 1;
     private static final int EFFECT = 2;
 
@@ -34,7 +37,9 @@ public final class TableCodec {
     private TableCodec() {}
 
     public static void write(PackedWriter out, OperationSpec spec) {
-        out.unsigned(spec.kind().ordinal() | (spec.namesProgram() ? WITH_PROGRAM : 0))
+        out.unsigned(spec.kind().ordinal()
+                        | (spec.namesProgram() ? WITH_PROGRAM : 0)
+                        | (spec.statics().isEmpty() ? 0 : WITH_STATICS))
                 .text(spec.className())
                 .text(spec.methodName())
                 .text(spec.signature())
@@ -46,12 +51,25 @@ public final class TableCodec {
         if (spec.namesProgram()) {
             spec.program().writeTo(out);
         }
+        if (!spec.statics().isEmpty()) {
+            SegmentCodec.writeList(
+                    out,
+                    spec.statics(),
+                    (row, value) ->
+                            row.text(value.field()).signed(value.checksum()).unsigned(value.isSetting() ? 1 : 0));
+        }
     }
 
     public static OperationSpec readOperation(PackedReader in) {
         int number = in.unsignedInt();
-        OperationSpec operation = readOperation(number & ~WITH_PROGRAM, in);
-        return (number & WITH_PROGRAM) == 0 ? operation : operation.withProgram(ProgramCode.read(in));
+        OperationSpec operation = readOperation(number & ~(WITH_PROGRAM | WITH_STATICS), in);
+        if ((number & WITH_PROGRAM) != 0) {
+            operation = operation.withProgram(ProgramCode.read(in));
+        }
+        return (number & WITH_STATICS) == 0
+                ? operation
+                : operation.withStatics(SegmentCodec.readList(
+                        in, row -> new StaticValue(row.text(), (int) row.signed(), readFlag(row))));
     }
 
     /** Reads what stands between the kind of an operation and its program. */

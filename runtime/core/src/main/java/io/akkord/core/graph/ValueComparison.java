@@ -1,5 +1,7 @@
 package io.akkord.core.graph;
 
+import java.util.Optional;
+
 /** Compares literals whose bytes differ by more than their {@link LayoutHeader}s. The runtime's codec stands behind it. Pure. */
 public interface ValueComparison {
     /** Such literals differ. */
@@ -7,4 +9,9 @@ public interface ValueComparison {
 
     /** Whether they have the same content, written by different versions of their classes. */
     boolean haveSameContent(byte[] earlier, byte[] later);
+
+    /** Names an input file or a function of a collection by which two different segments differ, if there is one. */
+    default Optional<String> causeOfDifference(GraphSegment earlier, GraphSegment later) {
+        return Optional.empty();
+    }
 }

@@ -3,6 +3,8 @@ package io.akkord.core.name;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.core.graph.CodeComparison;
+import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.space.RetentionPolicy;
@@ -24,6 +26,7 @@ import java.util.Optional;
  * without running anything.
  *
  * @param status at the graph's end
+ * @param code its {@link CodeComparison#hash}
  * @param provenance empty if its client has not said
  * @param outputs in the order of their submission; empty if there were more than {@link #MOST_OUTPUTS}
  */
@@ -31,6 +34,7 @@ public record NameRecord(
         GraphStatus status,
         long endedMillis,
         SubmissionHash content,
+        long code,
         Optional<Provenance> provenance,
         Optional<Map<String, Output>> outputs) {
 
@@ -83,6 +87,7 @@ public record NameRecord(
                     base.status,
                     base.endedMillis,
                     base.content,
+                    base.code,
                     base.provenance,
                     base.outputs.map(outputs -> filled(outputs, values)));
         }
@@ -108,6 +113,10 @@ public record NameRecord(
                         StatusReport.of(state, id, 0, message),
                         state.endedMillis(),
                         SubmissionHash.ofFirstRun(state),
+                        state.inheritance().hasEarlierRuns()
+                                ? 0
+                                : CodeComparison.hash(
+                                        state.submission().segments().getFirst().operationTable()),
                         Summaries.provenance(state),
                         areFew ? Optional.of(outputs(state, results, wanted)) : Optional.empty()),
                 wanted);
@@ -145,7 +154,14 @@ public record NameRecord(
     /** Why this encoded segment cannot be submitted under the name; empty if it asks for the same work. */
     public Optional<String> refusalOf(byte[] segment) {
         try {
-            return content.matches(SegmentCodec.decode(segment))
+            GraphSegment given = SegmentCodec.decode(segment);
+            if (content.matches(given) && code != 0 && code != CodeComparison.hash(given.operationTable())) {
+                return Optional.of("the name is already used by another version of this graph, which ended at "
+                        + Instant.ofEpochMilli(endedMillis)
+                        + ": its code or a static field that it reads has changed. Choose another name, or delete the graph "
+                        + status.id() + " to run it anew");
+            }
+            return content.matches(given)
                     ? Optional.empty()
                     : Optional.of("the name is already used by a different graph, which ended at "
                             + Instant.ofEpochMilli(endedMillis)

@@ -129,7 +129,7 @@ public final class GraphScheduler {
                 calls,
                 waits.retries());
         this.deploys = settings.deploys();
-        this.submission = new Submission(state, recorder, deploys.values());
+        this.submission = new Submission(state, recorder, deploys);
         this.epochs = new Epochs(state, recorder);
         this.interventions =
                 new Interventions(state, recorder, epochs, submission, cleanUps, futures, calls, changedCode, arrivals);

@@ -1,28 +1,29 @@
 package io.akkord.core.supervisor;
 
+import io.akkord.core.graph.CodeComparison;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.SegmentComparison;
-import io.akkord.core.graph.ValueComparison;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Takes what a client sends although the graph has it: a program that submits its graph again under its name, or opens one
  * again. What has the digest of what is there is the same. Of anything else the parts are collected and compared, so that
- * other content is refused by its first difference, and other versions of the same code are not. Nothing of this is recorded.
+ * other content or code is refused by its first difference. Nothing of this is recorded.
  */
 final class Resubmission {
 
     private final GraphView state;
-    private final ValueComparison values;
+    private final DeployPolicy deploys;
     private final List<byte[]> parts = new ArrayList<>();
     private long sequence;
     private boolean wanted;
 
-    Resubmission(GraphView state, ValueComparison values) {
-        this.values = values;
+    Resubmission(GraphView state, DeployPolicy deploys) {
+        this.deploys = deploys;
         this.state = state;
     }
 
@@ -75,8 +76,22 @@ final class Resubmission {
                 && SubmissionHash.ofFirstRun(state).matches(given)) {
             return SubmissionReply.TAKEN;
         }
-        List<GraphSegment> sent = state.submission().segments();
-        return SubmissionReply.of(
-                SegmentComparison.refusal(state.graphAsSent(), sent.get((int) sequence), given, values));
+        GraphSegment sent = state.submission().segments().get((int) sequence);
+        return SubmissionReply.of(SegmentComparison.refusal(state.graphAsSent(), sent, given, deploys.values())
+                .or(() -> otherCode(sent, given)));
+    }
+
+    private Optional<String> otherCode(GraphSegment sent, GraphSegment given) {
+        if ((deploys.acceptsChangedCode() && !state.isEnded())
+                || (state.hasReplacedCode()
+                        && state.graph().program().hash().equals(given.program().hash()))) {
+            return Optional.empty();
+        }
+        return CodeComparison.difference(sent, given, state.acceptedCode())
+                .map(difference -> "the name is already used by another version of this graph: " + difference
+                        + ". Choose another name, or delete the graph to run it anew. "
+                        + (state.isEnded()
+                                ? "Session.attach gives the earlier result"
+                                : "To let it go on, attach to it and accept the change"));
     }
 }

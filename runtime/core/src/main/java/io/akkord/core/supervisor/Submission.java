@@ -5,7 +5,6 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.graph.ValueComparison;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.Arrays;
@@ -22,10 +21,10 @@ final class Submission {
     private final Resubmission again;
     private boolean refused;
 
-    Submission(GraphView state, Recorder recorder, ValueComparison values) {
+    Submission(GraphView state, Recorder recorder, DeployPolicy deploys) {
         this.state = state;
         this.recorder = recorder;
-        this.again = new Resubmission(state, values);
+        this.again = new Resubmission(state, deploys);
     }
 
     /** Takes a part; returns the index of the part that is wanted next. */

@@ -2,6 +2,8 @@ package io.akkord.core.supervisor;
 
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
@@ -234,8 +236,11 @@ final class TaskReports {
         if (state.isHolder(task, completion.worker())) {
             acknowledge(task, completion.worker());
         } else if (tasks.isRerun(task)) {
+            if (completion.columns().digests()[completion.row()] != tasks.digest(task) && mayBeMixed(task)) {
+                failAsDifferent(completion);
+                return;
+            }
             boolean expected = isAttempting(completion);
-            warnIfDifferent(completion, task);
             columns(true).add(completion.worker(), completion.columns(), completion.row(), completion.inlineAt());
             recorder.complete(true, completion.worker(), completion.columns(), completion.row());
             if (expected) {
@@ -259,13 +264,33 @@ final class TaskReports {
         }
     }
 
-    private void warnIfDifferent(Completion completion, int task) {
-        int digest = completion.columns().digests()[completion.row()];
-        if (digest != tasks.digest(task) && state.graph().mustRepeatResult(task)) {
-            recorder.instruct(new Instruction.Warn("operation "
-                    + state.graph().operation(task).displayName() + " returned a different result when task "
-                    + state.graph().key(task) + " ran again: it is not pure; mark the task impure()"));
+    /** A second result does no harm if only one task can have read the first, and that either reads the second or is compared in its turn. */
+    private boolean mayBeMixed(int task) {
+        CompiledGraph graph = state.graph();
+        int edge = graph.firstDependent(task);
+        if (!graph.mustRepeatResult(task) || edge < 0 || graph.nextDependent(edge) >= 0 || graph.isOutput(task)) {
+            return graph.mustRepeatResult(task);
         }
+        int reader = graph.dependent(edge);
+        return graph.operation(reader).kind() == OperationSpec.Kind.EXCHANGE
+                || (tasks.isRecorded(reader) && !graph.mustRepeatResult(reader));
+    }
+
+    private void failAsDifferent(Completion completion) {
+        int task = completion.task();
+        record(
+                new GraphEvent.TaskFailed(
+                        task,
+                        completion.columns().attempts()[completion.row()],
+                        completion.worker(),
+                        1,
+                        Failure.of(
+                                IllegalStateException.class.getName(),
+                                "its result was lost, and "
+                                        + state.graph().operation(task).displayName()
+                                        + " returned a different one when it ran again, although the first may have been used."
+                                        + " If the task is random or reads something that changes, mark it with impure() or checkpointed(), so that its result is stored")));
+        drop(completion);
     }
 
     private void acknowledge(int task, int worker) {

@@ -275,7 +275,7 @@ public final class WaitGate implements Gate {
                         new Instruction.Warn(
                                 "several equal tasks were merged into one, so they share the signal that task "
                                         + state.graph().key(task)
-                                        + " has taken; mark each of them impure() if each needs its own signal, or use one Task object in all places"));
+                                        + " has taken; do not make them mergeable() if each needs its own signal, or use one Task object in all places"));
             }
         }
 

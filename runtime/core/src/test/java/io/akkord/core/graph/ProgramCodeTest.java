@@ -74,11 +74,11 @@ class ProgramCodeTest {
 
     @Test
     void conventionsAreStoredOnlyIfTheyDifferFromTheDefaults() {
-        Conventions old = new Conventions(Optional.of("0.2"), true, false, false);
+        Conventions old = new Conventions(Optional.of("0.2"), true, false, false, true, true);
         ProgramCode program = ProgramCode.NONE.following(old);
 
         assertThat(stored(program).conventions()).isEqualTo(old);
         assertThat(program.following(Conventions.DEFAULT)).isEqualTo(ProgramCode.NONE);
-        assertThat(old.inherited()).isEqualTo(new Conventions(Optional.empty(), true, true, true));
+        assertThat(old.inherited()).isEqualTo(new Conventions(Optional.empty(), true, true, true, true, false));
     }
 }

@@ -159,7 +159,7 @@ public final class ClassFile {
     }
 
     /** A model is lazy and not thread-safe, so each query has its own. */
-    private ClassModel parse() {
+    ClassModel parse() {
         return PARSER.parse(bytes);
     }
 
@@ -324,7 +324,7 @@ public final class ClassFile {
     }
 
     /** The constants of an enum in the order of their ordinals. */
-    List<String> enumConstants() {
+    public List<String> enumConstants() {
         return parse().fields().stream()
                 .filter(field -> field.flags().has(AccessFlag.ENUM))
                 .map(field -> field.fieldName().stringValue())

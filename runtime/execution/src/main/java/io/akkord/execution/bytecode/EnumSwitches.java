@@ -93,8 +93,11 @@ final class EnumSwitches {
     }
 
     private static boolean isTable(Step step) {
-        return step instanceof Access access
-                && TABLES.stream().anyMatch(access.member().name()::startsWith);
+        return step instanceof Access access && isTable(access.member().name());
+    }
+
+    static boolean isTable(String member) {
+        return TABLES.stream().anyMatch(member::startsWith);
     }
 
     /** The names of an enum's constants by their ordinals. */

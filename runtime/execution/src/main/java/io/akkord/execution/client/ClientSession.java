@@ -27,6 +27,7 @@ import io.akkord.core.packed.Sha256;
 import io.akkord.execution.call.ProgramCalls;
 import io.akkord.execution.call.WorkflowThreads;
 import io.akkord.execution.operation.OperationEncoder;
+import io.akkord.execution.operation.Snapshots;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +53,7 @@ public abstract class ClientSession implements Session, RuntimeSession {
         Submitter submitter = new Submitter(gateway);
         this.gateway = gateway;
         this.codec = codec;
+        Snapshots.use(codec);
         this.sharing = new SharingDefaults(gateway, this::isInTask);
         this.graphs = new GraphStarter(
                 gateway, codec, this::graphEncoder, new ResultFetcher(gateway, transfer, codec), submitter, sharing);

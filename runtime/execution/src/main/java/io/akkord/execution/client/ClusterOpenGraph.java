@@ -160,9 +160,7 @@ final class ClusterOpenGraph implements OpenGraph {
 
     private CompletionStage<GraphStatus> sendFirst(GraphSegment segment) {
         Supplier<CompletionStage<GraphStatus>> sending = () -> send(0, Submitter.Encoded.of(segment));
-        return terms.options().id().isPresent()
-                ? new KeptCode(gateway).around(id, segment.program(), sending)
-                : sending.get();
+        return terms.options().id().isPresent() ? new KeptCode(gateway).around(id, segment, sending) : sending.get();
     }
 
     /** At once, if it is small and not too many are under way; again, behind the one before, if it came before that. */

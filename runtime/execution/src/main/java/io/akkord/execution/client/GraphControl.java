@@ -7,6 +7,7 @@ import io.akkord.api.Sharing;
 import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.StandingGraphs;
 import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.core.attribute.AttributeKeys;
 import io.akkord.core.await.RunIds;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.protocol.ClientReply;
@@ -14,9 +15,11 @@ import io.akkord.core.protocol.GraphCommand;
 import io.akkord.core.protocol.Recipient;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -124,7 +127,37 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
 
     CompletionStage<List<GraphId>> backfill(Instant from, Instant to, String by) {
         long request = gateway.runtime().unique();
-        return requestRuns(client -> new GraphCommand.BackfillRuns(request, millis(from), millis(to), by, client));
+        return requestRuns(client -> new GraphCommand.BackfillRuns(request, millis(from), millis(to), by, client))
+                .thenCompose(runs -> status.get()
+                        .thenCompose(schedule -> requireWork(schedule.attribute(AttributeKeys.WORK), runs)));
+    }
+
+    /** A run that exists is not started again, so it must not pass for one with the schedule's present work. */
+    private CompletionStage<List<GraphId>> requireWork(Optional<String> work, List<GraphId> runs) {
+        CompletionStage<List<GraphId>> stale = CompletableFuture.completedStage(new ArrayList<>());
+        for (GraphId run : runs) {
+            stale = stale.thenCompose(found -> gateway.ask(run.value(), GraphCommand.GetStatus::new)
+                    .thenApply(reply -> {
+                        if (reply instanceof ClientReply.Status known
+                                && known.status()
+                                        .attribute(AttributeKeys.WORK)
+                                        .filter(own -> !work.equals(Optional.of(own)))
+                                        .isPresent()) {
+                            found.add(run);
+                        }
+                        return found;
+                    }));
+        }
+        return stale.thenApply(found -> {
+            if (!found.isEmpty()) {
+                throw new GraphRejectedException(
+                        found.size() + " of the " + runs.size()
+                                + " runs of the backfill exist already with the schedule's former tasks or code, from "
+                                + found.getFirst() + " to " + found.getLast()
+                                + ". They were skipped, and any others start. To repeat them, delete them and request the backfill again");
+            }
+            return runs;
+        });
     }
 
     /** An extreme instant has no number of milliseconds. The coordinator refuses the nearest one that has. */

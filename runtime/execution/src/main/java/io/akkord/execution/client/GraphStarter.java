@@ -222,7 +222,7 @@ final class GraphStarter {
             Supplier<CompletionStage<GraphStatus>> sending =
                     () -> submitter.send(id.value(), 0, encoded, terms.closing(encoded, false, life), isWanted::get);
             CompletionStage<GraphStatus> sent =
-                    options.id().isPresent() ? keptCode.around(id, segment.program(), sending) : sending.get();
+                    options.id().isPresent() ? keptCode.around(id, segment, sending) : sending.get();
             early.putAll(askEarly(id, encoded, graph.outputs().keySet()));
             return sent;
         });
@@ -320,7 +320,7 @@ final class GraphStarter {
     OpenGraph open(GraphOptions options, Consumer<Task<?>> check) {
         GraphId id = asked(names.of(options, "open-"));
         gateway.handedOut(id);
-        GraphCompiler compiler = new GraphCompiler(
+        GraphCompiler compiler = GraphCompiler.ofOpenGraph(
                 encoders.apply(options.id().isPresent() ? storedConventions(id) : Conventions.DEFAULT), options);
         return new ClusterOpenGraph(
                 gateway,

@@ -35,6 +35,10 @@ record SentCode(ProgramCode program, ProgramLoader loader, ValueCodec codec) imp
                     difference
                             + ". A graph keeps the code that was sent with its first tasks; submit other code as another graph");
         });
+        // Installed code may be deployed with other values, but code that was sent stays as it is.
+        if (spec.isDeclared() && !isReplacement()) {
+            resolver().requireSameStatics(spec);
+        }
         return resolver().resolve(spec);
     }
 

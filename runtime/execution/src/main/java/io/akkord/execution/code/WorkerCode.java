@@ -4,6 +4,7 @@ import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.ProgramClasses;
+import io.akkord.execution.operation.Snapshots;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.convert.Serializers;
 import java.lang.ref.WeakReference;
@@ -63,6 +64,7 @@ public final class WorkerCode {
         this.stores = stores;
         this.codec = new ValueCodec(allowed, classPath, serializers);
         this.resolvers = Resolvers.of(allowed, classPath, codec);
+        Snapshots.use(codec);
     }
 
     /** The classes for a graph of this program; reads no jar that was sent. */

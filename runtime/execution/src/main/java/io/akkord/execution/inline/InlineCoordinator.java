@@ -14,7 +14,7 @@ import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.execution.inline.store.InlineCatalogue;
 import io.akkord.execution.inline.worker.InlineDirectory;
 import io.akkord.execution.loop.LoopProcess;
-import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.operation.SubmittedValues;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +52,7 @@ final class InlineCoordinator {
             settings = SupervisorSettings.usual(
                     "coordinator",
                     SchedulerSettings.USUAL.withDeploys(
-                            new DeployPolicy(false, ValueCodec::haveSameContent, !cluster.isConcurrent())));
+                            new DeployPolicy(false, new SubmittedValues(), !cluster.isConcurrent())));
         }
         return settings;
     }

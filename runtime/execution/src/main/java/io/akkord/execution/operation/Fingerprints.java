@@ -6,6 +6,7 @@ import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.packed.Sha256;
+import io.akkord.execution.bytecode.ClassFile;
 import io.akkord.execution.bytecode.Descriptors;
 import io.akkord.execution.bytecode.MethodHashes;
 import io.akkord.execution.kotlin.KotlinClasses;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -64,6 +66,7 @@ final class Fingerprints {
     private final byte[] file;
     private final long ofFile;
     private final Map<String, Long> ofMethods = new HashMap<>();
+    private final Map<String, Reach.Result> reaches = new ConcurrentHashMap<>();
     private final Map<Form, MethodHashes> methods = new EnumMap<>(Form.class);
 
     private Fingerprints(Class<?> type) {
@@ -109,9 +112,36 @@ final class Fingerprints {
         return new StableNames(type.getClassLoader()).presentIn(spec.signature());
     }
 
+    /**
+     * What an operation can reach in its program.
+     *
+     * @param entersDeclared as for {@link Reach#of}
+     */
+    static Reach.Result reach(Class<?> type, OperationSpec spec, boolean entersDeclared) {
+        String method = spec.methodName().isEmpty() ? "" : spec.methodName() + descriptor(type, spec);
+        return ClassFile.isOfShell(type.getName())
+                ? Reach.of(type, method, entersDeclared)
+                : KNOWN.get(type)
+                        .reaches
+                        .computeIfAbsent(entersDeclared + method, _ -> Reach.of(type, method, entersDeclared));
+    }
+
+    /** Of the code that an operation names, as far as its fingerprint goes. */
+    private static long like(Class<?> type, OperationSpec spec, Form form) {
+        return spec.isVersioned() ? reach(type, spec, false).fingerprint() : ofCode(type, spec, form);
+    }
+
     /** What the operation's fingerprint would be with this class, in the form that the operation has. */
     static long present(Class<?> type, OperationSpec spec) {
-        return isOfFile(type, spec) ? of(type) : ofCode(type, renamed(type, spec), Form.of(spec));
+        if (isRedefinable(spec)) {
+            return spec.fingerprint();
+        }
+        return isOfFile(type, spec) ? of(type) : like(type, renamed(type, spec), Form.of(spec));
+    }
+
+    /** A task of jshell runs with the shell's present code, or with that which was sent. Its fingerprint only tells submissions apart. */
+    private static boolean isRedefinable(OperationSpec spec) {
+        return spec.isVersioned() && ClassFile.isOfShell(spec.className());
     }
 
     private static boolean isOfFile(Class<?> type, OperationSpec spec) {
@@ -120,7 +150,7 @@ final class Fingerprints {
 
     /** A lambda under the name of the one in this class that has its instructions, if there is one. */
     static OperationSpec renamed(Class<?> type, OperationSpec spec) {
-        if (!spec.lambda() || isOfFile(type, spec) || hasInstructions(type, spec)) {
+        if (!spec.lambda() || isRedefinable(spec) || isOfFile(type, spec) || hasInstructions(type, spec)) {
             return spec;
         }
         return lambdasLike(type, spec)
@@ -151,7 +181,7 @@ final class Fingerprints {
                 : lambdasLike(type, spec)
                         .map(lambda -> new LambdaCandidate(
                                 lambda.source() + (maySwap(spec, lambda) ? UNKNOWN_ORDER : ""),
-                                ofCode(type, spec.withMethodName(lambda.name()), Form.PORTABLE)))
+                                like(type, spec.withMethodName(lambda.name()), Form.PORTABLE)))
                         .toList();
     }
 

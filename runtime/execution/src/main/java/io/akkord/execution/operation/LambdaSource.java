@@ -10,8 +10,10 @@ import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,7 @@ final class LambdaSource {
     private final Map<OperationSpec.Kind, OperationSpec> known = new ConcurrentHashMap<>();
 
     private volatile @Nullable Long codeFingerprint;
+    private volatile Optional<Reach.Result> reach = Optional.empty();
 
     private LambdaSource(Class<?> type) {
         this.names = new StableNames(type.getClassLoader());
@@ -88,6 +91,16 @@ final class LambdaSource {
         if (found == null) {
             found = compute.getAsLong();
             codeFingerprint = found;
+        }
+        return found;
+    }
+
+    /** What the code behind the class can reach, which is found once. */
+    Optional<Reach.Result> reach(Supplier<Optional<Reach.Result>> find) {
+        Optional<Reach.Result> found = reach;
+        if (found.isEmpty()) {
+            found = find.get();
+            reach = found;
         }
         return found;
     }

@@ -5,9 +5,12 @@ import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Declaration;
 import io.akkord.api.internal.OldData;
+import io.akkord.api.internal.Snapshot;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.graph.StaticValue;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.bytecode.ClassFile;
 import io.akkord.execution.kotlin.KotlinClasses;
@@ -16,7 +19,10 @@ import io.akkord.execution.value.OldValues;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.type.Notices;
 import java.lang.invoke.SerializedLambda;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +36,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperationEncoder implements ValueEncoder {
 
+    /** Stands for the name that the compiler has given to a lambda, which changes when another one is added. */
+    private static final String ANY_LAMBDA = "lambda$";
+
     private final ValueCodec codec;
     private final ProgramCode program;
+
+    /** Whether static fields that are no settings count too, and those of declared operations. */
+    private final boolean isForOtherProcess;
+
+    /** By the class of an operation, because the shell's code and variables are read anew for each graph. */
+    private final Map<Class<?>, OperationSpec> ofShell = new ConcurrentHashMap<>(0);
 
     public OperationEncoder(ValueCodec codec) {
         this(codec, ProgramCode.NONE);
@@ -47,16 +62,22 @@ public final class OperationEncoder implements ValueEncoder {
         this.codec = codec.naming(
                 (function, impure) -> nameInValue(function, names.operation(function, Task.Kind.CALL), impure));
         this.program = program;
+        this.isForOtherProcess = outer != null;
     }
 
-    /** The bytes of a value are part of a named graph's content, so they keep the fingerprint that every release has written. */
+    /** The bytes of a value are part of a named graph's content, so they must not depend on unrelated edits. */
     private byte[] nameInValue(Operation function, OperationSpec named, boolean impure) {
-        OperationSpec spec =
-                named.isDeclared() ? withClassFingerprint(function, LambdaSource.of(function), named.kind()) : named;
+        OperationSpec spec = named.isDeclared()
+                ? withCode(function, withClassFingerprint(function, LambdaSource.of(function), named.kind()))
+                : named;
         if (!impure) {
             refuseSteps(function, spec, StepCalls.Use.COLLECTION);
         }
-        return LibraryCodec.nameOf(spec.withFingerprint(classFingerprint(function, spec)));
+        if (conventions().checksOwnClassOnly()) {
+            return LibraryCodec.nameOf(spec.withFingerprint(classFingerprint(function, spec)));
+        }
+        boolean isFoundByInstructions = spec.lambda() && spec.isVersioned() && !ClassFile.isOfShell(spec.className());
+        return LibraryCodec.nameOf(isFoundByInstructions ? spec.withMethodName(ANY_LAMBDA) : spec);
     }
 
     /** The fingerprint of the class file that holds the code of an encoded operation; 0 if the operation has none. */
@@ -77,6 +98,17 @@ public final class OperationEncoder implements ValueEncoder {
     @Override
     public ProgramCode program() {
         return program;
+    }
+
+    @Override
+    public Conventions conventions() {
+        return codec.conventions();
+    }
+
+    /** The recorded calls of an earlier release have the values that their tasks had at the submission. */
+    @Override
+    public Object restore(Snapshot snapshot, Object present) {
+        return conventions().storedBy().isPresent() ? present : Snapshots.restore(snapshot, present, codec);
     }
 
     @Override
@@ -104,20 +136,59 @@ public final class OperationEncoder implements ValueEncoder {
                     });
         }
         if (declaration != null) {
-            return declared(declaration, operation, spec);
+            OperationSpec declared = declared(declaration, operation, spec);
+            return isForOtherProcess && hasCode(spec) && !conventions().checksOwnClassOnly()
+                    ? declared.withStatics(
+                            reach(operation, spec, true).map(this::staticsOf).orElse(List.of()))
+                    : declared;
         }
         if (kind == Task.Kind.CALL
                 && !spec.lambda()
                 && !InstanceReferences.in(spec).isEmpty()) {
             requireUndeclared(source.describe(operation), spec);
         }
-        if (spec.fingerprint() == Fingerprints.NONE || spec.fingerprint() == Fingerprints.OF_NO_CODE) {
+        return withCode(operation, spec);
+    }
+
+    private static boolean hasCode(OperationSpec spec) {
+        return spec.fingerprint() != Fingerprints.NONE && spec.fingerprint() != Fingerprints.OF_NO_CODE;
+    }
+
+    /** Replaces the fingerprint of the class file with that of the operation, and adds its static fields. */
+    private OperationSpec withCode(Operation operation, OperationSpec spec) {
+        if (!hasCode(spec)) {
             return spec;
         }
+        if (conventions().checksOwnClassOnly()) {
+            return spec.withFingerprint(LambdaSource.of(operation)
+                    .codeFingerprint(() -> classOf(operation, spec.className())
+                            .map(type -> Fingerprints.ofCode(type, spec, Fingerprints.Form.PORTABLE))
+                            .orElse(spec.fingerprint())));
+        }
+        if (ClassFile.isOfShell(spec.className())) {
+            OperationSpec first =
+                    ofShell.computeIfAbsent(operation.getClass(), _ -> withReach(spec, reach(operation, spec, false)));
+            return spec.withFingerprint(first.fingerprint()).withStatics(first.statics());
+        }
+        return withReach(spec, LambdaSource.of(operation).reach(() -> reach(operation, spec, false)));
+    }
 
-        return spec.withFingerprint(source.codeFingerprint(() -> classOf(operation, spec.className())
-                .map(type -> Fingerprints.ofCode(type, spec, Fingerprints.Form.PORTABLE))
-                .orElse(spec.fingerprint())));
+    private OperationSpec withReach(OperationSpec spec, Optional<Reach.Result> reach) {
+        if (reach.isEmpty()) {
+            return spec;
+        }
+        OperationSpec versioned = spec.withFingerprint(reach.get().fingerprint());
+        return reach.get().statics().isEmpty() ? versioned : versioned.withStatics(staticsOf(reach.get()));
+    }
+
+    private static Optional<Reach.Result> reach(Operation operation, OperationSpec spec, boolean entersDeclared) {
+        return classOf(operation, spec.className()).map(type -> Fingerprints.reach(type, spec, entersDeclared));
+    }
+
+    private List<StaticValue> staticsOf(Reach.Result reach) {
+        return reach.statics().stream()
+                .flatMap(field -> field.submit(isForOtherProcess).stream())
+                .toList();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.akkord.core.graph.LambdaCandidate;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
+import io.akkord.execution.bytecode.ClassFile;
 import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.ValueCodec;
 import java.lang.invoke.MethodHandle;
@@ -51,7 +52,34 @@ public final class OperationResolver {
      * @throws io.akkord.execution.value.type.UndecodableException if a captured argument cannot be decoded
      */
     public ResolvedOperation resolve(OperationSpec spec) {
-        return known.get(spec, this::find);
+        ResolvedOperation found = known.get(spec, this::find);
+        if (!spec.isDeclared()) {
+            requireSameStatics(spec);
+        }
+        return found;
+    }
+
+    /**
+     * Compares only the fields that the code on this node can read, so that a graph cannot ask for any other.
+     *
+     * @throws IllegalStateException if one has another value than it had in the client
+     */
+    public void requireSameStatics(OperationSpec spec) {
+        if (spec.statics().isEmpty() || ClassFile.isOfShell(spec.className())) {
+            return;
+        }
+        OperationSpec named = spec.isDeclared() ? declared.locate(spec) : spec;
+        Class<?> type = methods.classOf(named);
+        for (StaticField field : Fingerprints.reach(type, Fingerprints.renamed(type, named), spec.isDeclared())
+                .statics()) {
+            if (spec.statics().stream()
+                    .anyMatch(value -> value.field().equals(field.name()) && field.differsFrom(value))) {
+                throw new IllegalStateException(
+                        "operation " + spec.displayName() + " can read the static field " + field.name()
+                                + ", which has another value in this process than in the program that submitted it."
+                                + " Static fields do not travel. Pass the value as an argument, or annotate the field with @ProcessLocal if each process is to use its own");
+            }
+        }
     }
 
     private ResolvedOperation find(OperationSpec spec) {
@@ -74,12 +102,13 @@ public final class OperationResolver {
 
     /** A function that came inside a value, for one task. It is in no operation table, so nobody can have accepted a change of it. */
     MethodHandle resolvePortable(OperationSpec spec) {
-        MethodHandle handle = bound(spec, true);
+        methods.classOf(spec);
         verify(spec).ifPresent(difference -> {
             throw new OperationMissingException(
                     difference + ". Give the workers the jar that the program has, and submit it as another graph");
         });
-        return ResolvedOperation.generic(handle);
+        requireSameStatics(spec);
+        return ResolvedOperation.generic(bound(spec, true));
     }
 
     /** @param forOneTask whether all calls may share what was captured */
@@ -216,6 +245,7 @@ public final class OperationResolver {
 
     private static String difference(OperationSpec spec, long present) {
         return "operation " + spec.displayName() + ": the code of class " + spec.className()
+                + (spec.isVersioned() ? " or of a method that it calls" : "")
                 + " has changed since the graph was submitted; journaled fingerprint "
                 + String.format("%016x", spec.fingerprint()) + ", current fingerprint "
                 + String.format("%016x", present);

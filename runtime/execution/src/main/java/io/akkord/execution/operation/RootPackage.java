@@ -1,5 +1,6 @@
 package io.akkord.execution.operation;
 
+import io.akkord.execution.naming.StableNames;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,21 +13,35 @@ final class RootPackage {
     private static final Pattern NAME = Pattern.compile(
             "(?:(?:io|com)\\.git(?:hub|lab)|org\\.apache|io\\.akkord|com|org|net|edu|gov|dev|[a-z]{2})\\.[^.]+");
 
+    /** The JDK, languages and large libraries whose packages begin with no domain. */
+    private static final Pattern LIBRARY = Pattern.compile(
+            "(?:java|javax|jdk|sun|jakarta|kotlin|kotlinx|scala|groovy|clojure|akka|reactor|okhttp3|okio|smile|weka)\\.");
+
     private final Class<?> member;
     private final String name;
+    private final StableNames names;
 
     RootPackage(Class<?> member) {
         this.member = member;
-        this.name = nameOf(member);
+        this.name = nameOf(member.getName());
+        this.names = new StableNames(member.getClassLoader());
     }
 
-    private static String nameOf(Class<?> type) {
-        Matcher root = NAME.matcher(type.getPackageName());
+    private static String nameOf(String className) {
+        Matcher root = NAME.matcher(className.substring(0, Math.max(0, className.lastIndexOf('.'))));
         return root.lookingAt() ? root.group() : "";
     }
 
+    /** Whether the class with this binary name counts in the fingerprints of the program's operations. */
+    boolean hasCodeIn(String className) {
+        return !className.startsWith("[")
+                && !LIBRARY.matcher(className).lookingAt()
+                && nameOf(className).equals(name)
+                && !names.isOfLibrary(className);
+    }
+
     boolean contains(Class<?> type) {
-        return type.getClassLoader() != null && nameOf(type).equals(name);
+        return type.getClassLoader() != null && nameOf(type.getName()).equals(name);
     }
 
     /** Returns the names of the program's classes that extend or implement a type. */

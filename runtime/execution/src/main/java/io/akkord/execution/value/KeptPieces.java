@@ -15,19 +15,28 @@ import java.util.Queue;
 
 /** Keeps the bytes of a value that may be more than an array can hold. */
 final class KeptPieces implements ByteSink {
-    private final Queue<InputStream> pieces = new ArrayDeque<>();
+    private final Queue<byte[]> pieces = new ArrayDeque<>();
     private final Map<Long, Blob> blobs = new HashMap<>();
     private long size;
 
     @Override
     public void take(byte[] bytes, int from, int length) {
-        pieces.add(new ByteArrayInputStream(Arrays.copyOfRange(bytes, from, from + length)));
+        pieces.add(Arrays.copyOfRange(bytes, from, from + length));
         size += length;
     }
 
     @Override
     public void take(Blob blob) {
         blobs.put(size, blob);
+    }
+
+    /** Returns the same pieces for one more reader. */
+    KeptPieces duplicate() {
+        KeptPieces other = new KeptPieces();
+        other.pieces.addAll(pieces);
+        other.blobs.putAll(blobs);
+        other.size = size;
+        return other;
     }
 
     /** Reads all of them, once; large blobs come back as the same objects. */
@@ -42,7 +51,7 @@ final class KeptPieces implements ByteSink {
 
             @Override
             public InputStream nextElement() {
-                return pieces.remove();
+                return new ByteArrayInputStream(pieces.remove());
             }
         };
         return new ValueReader(new SequenceInputStream(dropping), size, blobs, classes);

@@ -145,7 +145,7 @@ public final class ValueCodec {
 
     /** A codec for the single records of collections in graphs with lenient values. */
     public ValueCodec lenient() {
-        return new ValueCodec(this, naming, new Conventions(Optional.empty(), true, true, true), Layouts.NONE);
+        return new ValueCodec(this, naming, Conventions.LENIENT, Layouts.NONE);
     }
 
     public Conventions conventions() {
@@ -396,8 +396,17 @@ public final class ValueCodec {
     }
 
     private @Nullable Object copyInPieces(@Nullable Object value) {
+        return decodeOwn(inPieces(value));
+    }
+
+    KeptPieces inPieces(@Nullable Object value) {
         KeptPieces pieces = new KeptPieces();
         drain(value, pieces);
+        return pieces;
+    }
+
+    @Nullable
+    Object decodeOwn(KeptPieces pieces) {
         return decode(pieces.reader(present));
     }
 

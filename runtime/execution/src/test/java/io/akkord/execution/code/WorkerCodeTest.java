@@ -29,7 +29,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -259,7 +258,7 @@ class WorkerCodeTest {
 
     @Test
     void resultsFollowTheConventionsOfTheirGraph() throws IOException {
-        Conventions lenient = new Conventions(Optional.empty(), true, true, true);
+        Conventions lenient = Conventions.LENIENT;
         for (ProgramCode each : List.of(sent(compiled(1)), ProgramCode.NONE)) {
             assertThat(worker().of(each).codec().conventions()).isEqualTo(Conventions.DEFAULT);
             assertThat(worker().of(each.following(lenient)).codec().conventions())

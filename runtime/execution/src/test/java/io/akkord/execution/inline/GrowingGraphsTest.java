@@ -234,7 +234,7 @@ class GrowingGraphsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void equalTasksThatShareOneSignalAreReportedButOneTaskInTwoPlacesIsNot(boolean areDistinct) {
+    void mergedTasksThatShareOneSignalAreReportedButOneTaskInTwoPlacesIsNot(boolean areDistinct) {
         List<String> log = new CopyOnWriteArrayList<>();
         InlineCluster cluster = new InlineCluster(
                 EventLoop.inVirtualTime(InlineCluster.VIRTUAL_START),
@@ -247,8 +247,11 @@ class GrowingGraphsTest {
                 log.add(message);
             }
         });
-        Task<Boolean> first = Task.literal("order").flatMap(GrowingGraphsTest::approval);
-        Task<Boolean> second = areDistinct ? Task.literal("order").flatMap(GrowingGraphsTest::approval) : first;
+        Task<Boolean> first =
+                Task.literal("order").flatMap(GrowingGraphsTest::approval).mergeable();
+        Task<Boolean> second = areDistinct
+                ? Task.literal("order").flatMap(GrowingGraphsTest::approval).mergeable()
+                : first;
         try (Session listened = new InlineSession(cluster)) {
             GraphHandle<Boolean> graph = listened.submit("approvals", Task.combine(Boolean::logicalAnd, first, second));
             listened.signal("approvals", "approval", true);

@@ -122,7 +122,7 @@ class ResultsAreValuesTest {
     }
 
     @Test
-    void whatIsSubmittedAgainIsWhatItIsThen() {
+    void aTaskKeepsItsValuesAndANewTaskHasThePresentOnes() {
         int[] captured = {1};
         Operation0<Integer> read = () -> captured[0];
         List<String> words = new ArrayList<>(List.of("x".repeat(2_000)));
@@ -134,8 +134,8 @@ class ResultsAreValuesTest {
             captured[0] = 2;
             words.add("y");
             assertThat(resultOf(graph, Task.call(read))).isEqualTo(2);
-            assertThat(resultOf(graph, sizeOf(literal))).isEqualTo(2);
-            assertThat(resultOf(graph, literal)).hasSize(2);
+            assertThat(resultOf(graph, sizeOf(literal))).isEqualTo(1);
+            assertThat(resultOf(graph, sizeOf(Task.literal(words)))).isEqualTo(2);
         }
     }
 

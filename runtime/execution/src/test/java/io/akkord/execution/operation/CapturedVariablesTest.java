@@ -55,7 +55,7 @@ class CapturedVariablesTest {
                 .getMethod(lambda, holder)
                 .invoke(null, holder.getConstructor().newInstance());
         new OperationEncoder(new ValueCodec(AllowList.everything(), loader)
-                        .forGraph(new Conventions(Optional.empty(), isLenient, true, true)))
+                        .forGraph(new Conventions(Optional.empty(), isLenient, true, true, false, false)))
                 .operation((Operation) function, Task.Kind.CALL);
     }
 

@@ -173,7 +173,7 @@ class TaskBodiesTest {
 
     @Test
     void aGraphOfAnEarlierReleaseWaitsForTheArtifactThatKnowsItsMeaning() {
-        ValueCodec stored = codec.forGraph(new Conventions(Optional.of("0.4"), false, true, true));
+        ValueCodec stored = codec.forGraph(new Conventions(Optional.of("0.4"), false, true, true, true, true));
         TaskBodies old = new TaskBodies(new OperationResolver(AllowList.everything(), LOADER, codec), stored);
         Operation2<String, String, String> operation = TaskBodiesTest::pair;
         old.define(0, List.of(encoder.operation(operation, Task.Kind.CALL)));

@@ -14,13 +14,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class BackReferencesTest {
 
-    private static final Conventions LENIENT = new Conventions(Optional.empty(), true, true, true);
+    private static final Conventions LENIENT = Conventions.LENIENT;
 
     private final ValueCodec codec =
             new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(Conventions.DEFAULT);

@@ -16,7 +16,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class CollectionRulesTest {
 
-    private static final Conventions LENIENT = new Conventions(Optional.empty(), true, true, true);
+    private static final Conventions LENIENT = Conventions.LENIENT;
 
     private final ValueCodec codec =
             new ValueCodec(AllowList.everything(), getClass().getClassLoader()).forGraph(Conventions.DEFAULT);

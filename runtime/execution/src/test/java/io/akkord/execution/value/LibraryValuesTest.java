@@ -42,7 +42,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -57,7 +56,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class LibraryValuesTest {
 
-    private static final Conventions LENIENT = new Conventions(Optional.empty(), true, true, true);
+    private static final Conventions LENIENT = Conventions.LENIENT;
 
     private static final ClassLoader LOADER = LibraryValuesTest.class.getClassLoader();
 

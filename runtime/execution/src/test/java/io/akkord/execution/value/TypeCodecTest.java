@@ -21,14 +21,13 @@ import java.nio.file.Path;
 import java.text.SimpleDateFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TypeCodecTest {
 
-    private static final Conventions LENIENT = new Conventions(Optional.empty(), true, true, true);
+    private static final Conventions LENIENT = Conventions.LENIENT;
 
     @TempDir
     Path directory;

@@ -77,7 +77,7 @@ class EarlierGraphsTest {
         GraphSegment read = SegmentCodec.decode(HashedSegments.encode(segment(lambda())));
 
         assertThat(SegmentCodec.decode(SegmentCodec.encode(read)).program().conventions())
-                .isEqualTo(new Conventions(Optional.of("0.2"), true, false, false));
+                .isEqualTo(new Conventions(Optional.of("0.2"), true, false, false, true, true));
     }
 
     @Test
@@ -118,7 +118,7 @@ class EarlierGraphsTest {
                         .from(new Provenance("ada", "my.Main"))
                         .forQuery(new QueryLabel("q1", "plan", "select 1"))
                         .inTrace("00-ab")
-                        .following(new Conventions(Optional.of("0.3"), true, false, true)));
+                        .following(new Conventions(Optional.of("0.3"), true, false, true, true, true)));
     }
 
     @Test

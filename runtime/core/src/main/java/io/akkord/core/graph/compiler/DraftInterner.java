@@ -11,15 +11,15 @@ import io.akkord.core.graph.PartColumn;
 /**
  * Merges equal tasks (common subexpressions) by hash-consing, after Ershov 1958: the hash of a task is made of its
  * operation, options, key and arguments, where an argument counts by the hash of the task it comes from, so one look at
- * a table decides and no subgraph is compared twice. A task marked impure is equal to no other instance: its id goes
- * into its hash, and thereby into those of all that depend on it.
+ * a table decides and no subgraph is compared twice. Only the tasks of Akkord's own operations, mergeable tasks and
+ * those with keys take part. The hash of any other task is made of its id, which thereby goes into those of all that depend on it.
  */
 final class DraftInterner {
 
     private static final long LITERAL = 0x6c69746572616c21L;
     private static final long PART = 0x7061727421212121L;
     private static final long KEYED = 0x6b65796564212121L;
-    private static final long IMPURE = 0x696d707572652121L;
+    private static final long UNIQUE = 0x696d707572652121L;
 
     private final TaskRegistry registry;
     private final OperationTable operations;
@@ -38,8 +38,13 @@ final class DraftInterner {
     int draft(Task<?> task, int operation, DraftArguments arguments) {
         task.key().ifPresent(key -> requireUnicode("the key", key));
         int row = options.rowOf(task.options());
-        hashContent(task, operation, row, arguments);
-        int id = task.options().impure() ? TaskRegistry.ABSENT : registry.find(hash);
+        boolean mayMerge = mayMerge(task, operation);
+        if (mayMerge) {
+            hashContent(task, operation, row, arguments);
+        } else {
+            hash.begin().add(UNIQUE, registry.nextId()).end();
+        }
+        int id = mayMerge ? registry.find(hash) : TaskRegistry.ABSENT;
         if (id < 0) {
             task.key().ifPresent(key -> requireFree(key, operation));
             drafts.add(operation, row, arguments);
@@ -53,6 +58,14 @@ final class DraftInterner {
         }
         registry.remember(task, id);
         return id;
+    }
+
+    /** A key names one task, so giving it twice is a request too. */
+    private boolean mayMerge(Task<?> task, int operation) {
+        return !task.options().impure()
+                && (operations.isAlwaysMerged(operation)
+                        || task.key().isPresent()
+                        || ApiAccess.INSTANCE.isMergeable(task));
     }
 
     private void hashContent(Task<?> task, int operation, int optionsRow, DraftArguments arguments) {
@@ -72,11 +85,9 @@ final class DraftInterner {
         }
         task.key().ifPresent(key -> hash.add(KEYED, 0).add(key));
         if (task.kind() == Task.Kind.AWAIT && mayHaveChanged(task)) {
-            hash.add(IMPURE, ~drafts.firstId());
+            hash.add(UNIQUE, ~drafts.firstId());
         }
-        if (task.options().impure()) {
-            hash.add(IMPURE, registry.nextId());
-        }
+
         hash.end();
     }
 
@@ -95,7 +106,7 @@ final class DraftInterner {
                     + (mine.equals(others)
                             ? "both call " + mine + ", with different inputs or options"
                             : "one calls " + others + ", the other " + mine)
-                    + "; give each its own key");
+                    + "; give each its own key, or use one Task object for both and for their inputs");
         });
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>{@link TaskWalk} visits what the outputs need, inputs first; what they do not need is never seen (cull);
- *   <li>{@link TaskDrafter} makes drafts of the visited, and {@link DraftInterner} merges equal ones;
+ *   <li>{@link TaskDrafter} makes drafts of the visited, and {@link DraftInterner} merges those that may be;
  *   <li>{@link LiteralInlining} and {@link ChainFusion} decide what is absorbed by the task that uses it;
  *   <li>{@link SegmentEmission} numbers the rest and writes it out.
  * </ol>
@@ -34,6 +34,7 @@ public final class GraphCompiler {
     private final OperationTable operations;
     private final OptionsTable taskOptions;
 
+    private boolean isOpen;
     private int firstOperation;
     private int firstOptions;
 
@@ -43,6 +44,13 @@ public final class GraphCompiler {
         this.options = options;
         this.operations = new OperationTable(encoder);
         this.taskOptions = new OptionsTable();
+    }
+
+    /** Returns the compiler of an open graph. A later extension may use any of the user's tasks, so none is fused into its reader. */
+    public static GraphCompiler ofOpenGraph(ValueEncoder encoder, GraphOptions options) {
+        GraphCompiler compiler = new GraphCompiler(encoder, options);
+        compiler.isOpen = true;
+        return compiler;
     }
 
     /**
@@ -121,7 +129,7 @@ public final class GraphCompiler {
         return drafts;
     }
 
-    /** What somebody may ask for by name: outputs and tasks with keys. */
+    /** What somebody may ask for by name: outputs, tasks with keys, and the user's tasks in an open graph. */
     private BitSet pinned(Drafts drafts, Map<String, Task<?>> outputs) {
         BitSet pinned = new BitSet();
         for (Task<?> output : outputs.values()) {
@@ -132,6 +140,11 @@ public final class GraphCompiler {
         }
         for (int i = 0; i < drafts.keyedIds().size(); i++) {
             pinned.set(drafts.keyedIds().get(i) - drafts.firstId());
+        }
+        for (int row = 0; isOpen && row < drafts.size(); row++) {
+            if (!operations.isAlwaysMerged(drafts.operation(row))) {
+                pinned.set(row);
+            }
         }
         return pinned;
     }

@@ -6,6 +6,7 @@ import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.Choice;
 import io.akkord.api.internal.ExchangeProducers;
 import io.akkord.api.internal.FirstParts;
+import io.akkord.api.internal.Snapshot;
 import io.akkord.core.graph.OperationSpec;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -22,11 +23,15 @@ final class OperationTable {
     private final IdentityHashMap<Operation, Integer> called = new IdentityHashMap<>(1);
     private final IdentityHashMap<Operation, Integer> folded = new IdentityHashMap<>(1);
     private final IdentityHashMap<Operation, Integer> growing = new IdentityHashMap<>(1);
-    /** Functions that have captured something, which may be changed before they are met again. */
+    /** Functions that have captured something or read static fields, which may be changed before they are met again. */
     private final List<Operation> capturing = new ArrayList<>();
+
+    /** The functions of this compilation that have snapshots, as they were when their tasks were built. */
+    private final IdentityHashMap<Snapshot, Operation> restored = new IdentityHashMap<>(1);
 
     private final List<OperationSpec> rows = new ArrayList<>();
     private final BitSet withoutStepCalls = new BitSet();
+    private final BitSet alwaysMerged = new BitSet();
     private final ContentIndex contents = new ContentIndex();
     private final ContentHash hash = new ContentHash();
     private int gathering = ContentIndex.ABSENT;
@@ -41,6 +46,7 @@ final class OperationTable {
         capturing.forEach(folded::remove);
         capturing.forEach(growing::remove);
         capturing.clear();
+        restored.clear();
     }
 
     /** Row of the task's operation. */
@@ -63,7 +69,7 @@ final class OperationTable {
             case CALL -> rowOf(task, called);
             case FOLD -> rowOf(task, folded);
             case GROW -> task.inputs() instanceof FirstParts ? rowOfGrowingFromParts(task) : rowOf(task, growing);
-            case METHOD, ANSWER -> intern(encoder.operation(task.operation().orElseThrow(), task.kind()));
+            case METHOD, ANSWER -> intern(encoder.operation(operationOf(task), task.kind()));
             case GATHER ->
                 task.inputs() instanceof ExchangeProducers ? intern(OperationSpec.EXCHANGING) : rowOfGathering();
             case PART -> intern(OperationSpec.TAKING_PART);
@@ -73,18 +79,26 @@ final class OperationTable {
         };
     }
 
+    private Operation operationOf(Task<?> task) {
+        Operation present = task.operation().orElseThrow();
+        Snapshot snapshot = ApiAccess.INSTANCE.snapshot(task);
+        return snapshot == null
+                ? present
+                : restored.computeIfAbsent(snapshot, _ -> (Operation) encoder.restore(snapshot, present));
+    }
+
     private int rowOf(Task<?> task, Choice choice) {
 
         OperationSpec.Kind kind = OperationSpec.Kind.valueOf(choice.name());
         return intern(task.operation()
-                .map(handler -> encoder.operation(handler, Task.Kind.GROW).withKind(kind))
+                .map(_ -> encoder.operation(operationOf(task), Task.Kind.GROW).withKind(kind))
                 .orElseGet(() -> OperationSpec.choosing(kind)));
     }
 
     private int rowOfGrowingFromParts(Task<?> task) {
 
-        return intern(encoder.operation(task.operation().orElseThrow(), Task.Kind.GROW)
-                .withKind(OperationSpec.Kind.GROW_FROM_PARTS));
+        return intern(
+                encoder.operation(operationOf(task), Task.Kind.GROW).withKind(OperationSpec.Kind.GROW_FROM_PARTS));
     }
 
     private int rowOfGathering() {
@@ -95,9 +109,9 @@ final class OperationTable {
     }
 
     private int rowOf(Task<?> task, IdentityHashMap<Operation, Integer> seen) {
-        return seen.computeIfAbsent(task.operation().orElseThrow(), operation -> {
+        return seen.computeIfAbsent(operationOf(task), operation -> {
             OperationSpec spec = encoder.operation(operation, task.kind());
-            if (spec.captured().length > 0) {
+            if (spec.captured().length > 0 || !spec.statics().isEmpty()) {
                 capturing.add(operation);
             }
             return intern(spec);
@@ -117,11 +131,13 @@ final class OperationTable {
     private int intern(OperationSpec spec) {
         hash.begin().add(spec.kind().ordinal(), spec.methodKind()).add(spec.fingerprint(), spec.lambda() ? 1 : 0);
         hash.add(spec.className()).add(spec.methodName()).add(spec.signature()).add(spec.captured());
+        spec.statics().forEach(value -> hash.add(value.checksum(), 0));
         int row = contents.find(hash.end());
         return row == ContentIndex.ABSENT ? add(spec) : row;
     }
 
     private int add(OperationSpec spec) {
+        alwaysMerged.set(rows.size(), spec.isOfAkkord() || encoder.conventions().mergesEqualTasks());
         rows.add(spec);
         return contents.add(hash);
     }
@@ -129,6 +145,11 @@ final class OperationTable {
     /** Adds what tells the row's operation from others. */
     void addContent(int row, ContentHash to) {
         to.add(contents.high(row), contents.low(row));
+    }
+
+    /** Whether equal tasks of the row's operation are merged without a request. */
+    boolean isAlwaysMerged(int row) {
+        return alwaysMerged.get(row);
     }
 
     boolean marksMerged(int row) {

@@ -7,6 +7,7 @@ import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.Choice;
 import io.akkord.api.internal.ExchangeInputs;
 import io.akkord.api.internal.ExchangeProducers;
+import io.akkord.api.internal.Snapshot;
 import io.akkord.core.graph.AwaitedCodec;
 import io.akkord.core.graph.OperationSpec;
 import java.util.Collections;
@@ -109,8 +110,8 @@ final class TaskDrafter implements TaskWalk.Visitor {
     void finishOutput(String name, Task<?> task) {
         if (isPlainPart(task)) {
             draftPart(task);
-        } else if (isAnonymousLiteral(task) && registry.findValue(task) >= 0) {
-            registry.remember(task, registry.findValue(task));
+        } else if (isAnonymousLiteral(task) && findValue(task) >= 0) {
+            registry.remember(task, findValue(task));
         } else if (isAnonymousLiteral(task) && !given.contains(task)) {
             draftGiven(task, encode(task, () -> "output \"" + name + "\""));
         }
@@ -148,7 +149,7 @@ final class TaskDrafter implements TaskWalk.Visitor {
         if (!isAnonymousLiteral(task) || given.contains(task)) {
             return registry.find(task);
         }
-        int known = registry.findValue(task);
+        int known = findValue(task);
         return known >= 0 ? known : draftGiven(task, encode(task, () -> "a literal that is used as a task"));
     }
 
@@ -163,7 +164,7 @@ final class TaskDrafter implements TaskWalk.Visitor {
     }
 
     private void addWhole(Task<?> input, int operation, int position) {
-        int known = isAnonymousLiteral(input) ? registry.findValue(input) : registry.find(input);
+        int known = isAnonymousLiteral(input) ? findValue(input) : registry.find(input);
         if (known >= 0) {
             arguments.addTask(known);
         } else if (isKnownAsLarge(input)) {
@@ -203,6 +204,19 @@ final class TaskDrafter implements TaskWalk.Visitor {
     }
 
     private byte[] encode(Task<?> literal, Supplier<String> path) {
-        return encoder.value(literal.literalValue().orElseThrow(), path);
+        return encoder.value(valueOf(literal), path);
+    }
+
+    private Object valueOf(Task<?> literal) {
+        Object present = literal.literalValue().orElseThrow();
+        Snapshot snapshot = ApiAccess.INSTANCE.snapshot(literal);
+        return snapshot == null ? present : encoder.restore(snapshot, present);
+    }
+
+    /** A literal may have been built while its object had another state than the task that has this object as its value. */
+    @SuppressWarnings("ReferenceEquality")
+    private int findValue(Task<?> literal) {
+        int known = registry.findValue(literal);
+        return known >= 0 && valueOf(literal) == literal.literalValue().orElseThrow() ? known : TaskRegistry.ABSENT;
     }
 }

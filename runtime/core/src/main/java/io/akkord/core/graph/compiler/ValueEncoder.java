@@ -2,6 +2,8 @@ package io.akkord.core.graph.compiler;
 
 import io.akkord.api.Operation;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Snapshot;
+import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import java.util.function.Supplier;
@@ -36,6 +38,16 @@ public interface ValueEncoder {
     /** Whether the graph is to mark a task of this operation if equal ones were merged into it, as it may produce effects. */
     default boolean marksMerged(OperationSpec operation) {
         return false;
+    }
+
+    /** Returns the conventions of the graph. */
+    default Conventions conventions() {
+        return Conventions.DEFAULT;
+    }
+
+    /** Returns the value of a literal, or an operation, as it was when the snapshot was taken: the same object if it is unchanged. */
+    default Object restore(Snapshot snapshot, Object present) {
+        return present;
     }
 
     /** The code that goes with what was encoded so far; asked for the first segment of a graph. */

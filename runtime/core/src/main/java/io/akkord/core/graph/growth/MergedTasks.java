@@ -16,7 +16,7 @@ final class MergedTasks {
     static final int CLIENT = -1;
 
     private static final String ADVICE =
-            "; mark each of them impure(), so that each has its own effect, or use one Task object"
+            "; do not make them mergeable(), so that each has its own effect, or use one Task object"
                     + " in all places if one effect is meant";
 
     private final BitSet merged = new BitSet();

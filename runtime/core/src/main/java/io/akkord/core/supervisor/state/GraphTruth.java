@@ -18,6 +18,7 @@ import io.akkord.core.replay.RetryTable;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.StateWatcher;
 import io.akkord.core.supervisor.event.Timeline;
+import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -362,6 +363,11 @@ final class GraphTruth implements GraphView {
     @Override
     public boolean hasReplacedCode() {
         return !code.replacement().isEmpty();
+    }
+
+    @Override
+    public Collection<Long> acceptedCode() {
+        return code.all().values();
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.akkord.core.replay.RetryTable;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.StateWatcher;
 import io.akkord.core.supervisor.event.Timeline;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -141,6 +142,9 @@ public interface GraphView extends Vertices {
 
     /** Whether the code that was sent with the graph has been replaced. */
     boolean hasReplacedCode();
+
+    /** The fingerprints that were accepted in place of submitted ones. */
+    Collection<Long> acceptedCode();
 
     /** The values that tasks have exposed. */
     ExposedValues exposed();

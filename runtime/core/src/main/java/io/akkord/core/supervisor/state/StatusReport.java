@@ -6,7 +6,12 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.GraphStatus.State;
 import io.akkord.api.Schedule;
 import io.akkord.core.attribute.AttributeKeys;
+import io.akkord.core.await.RunIds;
 import io.akkord.core.await.ScheduleState;
+import io.akkord.core.graph.CodeComparison;
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.supervisor.SubmissionHash;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +37,7 @@ public final class StatusReport {
                 state.isBegun() || state.isEnded() ? state.epoch() : 0,
                 liveWorkers,
                 message,
-                withSharing(withRun(withSchedule(attributes(state), state), state), state));
+                withWork(withSharing(withRun(withSchedule(attributes(state), state), state), state), state, id));
     }
 
     private static Attributes withSharing(Attributes others, GraphView state) {
@@ -49,6 +54,27 @@ public final class StatusReport {
         return state.inheritance().hasEarlierRuns()
                 ? others.with(GraphStatus.RUN, state.inheritance().run())
                 : others;
+    }
+
+    private static Attributes withWork(Attributes others, GraphView state, GraphId id) {
+        if (state.schedule().isSet()) {
+            try {
+                return others.with(
+                        AttributeKeys.WORK,
+                        workOf(SegmentCodec.decode(state.schedule().run())));
+            } catch (IllegalArgumentException malformed) {
+                // Each run is refused with this reason.
+                return others;
+            }
+        }
+        return state.isSubmitted() && !state.inheritance().hasEarlierRuns() && RunIds.isRun(id)
+                ? others.with(
+                        AttributeKeys.WORK, workOf(state.submission().segments().getFirst()))
+                : others;
+    }
+
+    private static String workOf(GraphSegment run) {
+        return Long.toHexString(SubmissionHash.of(run).byInstructions() ^ CodeComparison.hash(run.operationTable()));
     }
 
     private static Attributes attributes(GraphView state) {

@@ -138,8 +138,16 @@ class GraphCompilerTest {
     }
 
     @Test
-    void equalTasksAreOneTask() {
-        Task<Long> task = Task.combine(MINUS, Task.call(LOAD, 1L), Task.call(LOAD, 1L));
+    void equalTasksAreTwoTasks() {
+        assertThat(compile(Graph.of(Task.combine(MINUS, Task.call(LOAD, 1L), Task.call(LOAD, 1L))))
+                        .taskCount())
+                .isEqualTo(3);
+    }
+
+    @Test
+    void equalMergeableTasksAreOneTask() {
+        Task<Long> task = Task.combine(
+                MINUS, Task.call(LOAD, 1L).mergeable(), Task.call(LOAD, 1L).mergeable());
         CompiledGraph graph = compile(Graph.of(task));
 
         assertThat(graph.taskCount()).isEqualTo(2);
@@ -164,9 +172,12 @@ class GraphCompilerTest {
 
     @Test
     void anImpureTaskIsOneWithNoOtherInstance() {
-        Task<Long> once = Task.call(SEVEN).impure();
-        Task<Long> again = Task.call(SEVEN).impure();
-        Task<Long> sum = Task.combine(MINUS, once.map(NEXT), Task.combine(MINUS, once.map(NEXT), again.map(NEXT)));
+        Task<Long> once = Task.call(SEVEN).impure().mergeable();
+        Task<Long> again = Task.call(SEVEN).impure().mergeable();
+        Task<Long> sum = Task.combine(
+                MINUS,
+                once.map(NEXT).mergeable(),
+                Task.combine(MINUS, once.map(NEXT).mergeable(), again.map(NEXT).mergeable()));
         CompiledGraph graph = compile(Graph.of(sum));
 
         assertThat(graph.taskCount()).as("2 impure, 2 next, 2 minus").isEqualTo(6);

@@ -53,10 +53,10 @@ class GrowingGraphTest {
 
     @Test
     void whatTheGraphHasIsOnlyReferredTo() {
-        Task<Long> first = Task.call(LOAD, 1L);
+        Task<Long> first = Task.call(LOAD, 1L).mergeable();
         extend("a", first);
         GraphSegment same = extend("b", first);
-        GraphSegment equal = extend("c", Task.call(LOAD, 1L));
+        GraphSegment equal = extend("c", Task.call(LOAD, 1L).mergeable());
 
         assertThat(same.taskCount()).isZero();
         assertThat(equal.taskCount()).isZero();

@@ -13,6 +13,7 @@ import io.akkord.storage.internal.web.WebStore;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -151,6 +152,15 @@ public record OutputFolder(String url, boolean overwrite, String id) {
         }
         folder.checkedCommitter().commit(List.copyOf(parts.values()));
         return Storage.guarded().list(folder.url);
+    }
+
+    /** Returns whether a directory has exactly the files that {@link #publish} has returned. */
+    public static boolean holds(String url, List<StoredFile> published) throws IOException {
+        try {
+            return Storage.guarded().list(url).equals(published);
+        } catch (NoSuchFileException _) {
+            return published.isEmpty();
+        }
     }
 
     /** Returns a part's original name by removing the tag that is added in stores that cannot rename files. */

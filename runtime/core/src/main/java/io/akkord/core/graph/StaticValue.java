@@ -1,0 +1,9 @@
+package io.akkord.core.graph;
+
+/**
+ * What a client had in a static field that an operation can read. The value itself never travels.
+ *
+ * @param field the binary name of the class, a dot and the name of the field
+ * @param isSetting whether the field is an input of the work, rather than state that is volatile or that tasks assign
+ */
+public record StaticValue(String field, int checksum, boolean isSetting) {}

@@ -1,0 +1,143 @@
+package io.akkord.execution.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.Operation;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.api.internal.bytes.PackedReader;
+import io.akkord.api.internal.bytes.PackedWriter;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.StaticValue;
+import io.akkord.core.graph.TableCodec;
+import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.inline.InlineSession;
+import io.akkord.execution.value.ValueCodec;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a name and a worker notice of other code and of other values in static fields. */
+class SamenessTest {
+
+    private static final String SHOP = """
+            public class Shop {
+                public static int taxPercent;
+                public static String password = "";
+                @ProcessLocal public static String host = "client";
+                public static int calls;
+                public static int unread;
+                public static Map<Integer, Integer> cache = new HashMap<>();
+                static int gross(int net) {
+                    calls++;
+                    return cache.computeIfAbsent(net, _ -> Rules.fee()) + net + net * taxPercent / 100 + 0 * (password + host).length();
+                }
+                public static Operation1<Integer, Integer> operation() { return Shop::gross; }
+                public static Task<Integer> task() { return Task.call(operation(), 100); }
+                @Step("sameness-fee") static int declared() { return Rules.fee(); }
+                public static Task<Integer> step() { return Task.call(Shop::declared); }
+            }
+            class Rules { static int fee() { return FEE; } static int other() { return OTHER; } }
+            """;
+
+    @TempDir
+    Path directory;
+
+    @AutoClose
+    private final Builds builds = new Builds();
+
+    private Class<?> shop(int fee, int other) throws Exception {
+        return builds.compile(directory, SHOP.replace("FEE", "" + fee).replace("OTHER", "" + other));
+    }
+
+    private static Object compute(Session session, Class<?> shop, String task) throws Exception {
+        return session.compute(task, (Task<?>) shop.getMethod(task).invoke(null));
+    }
+
+    private static ValueCodec codecOf(Class<?> shop) {
+        return new ValueCodec(AllowList.everything(), shop.getClassLoader());
+    }
+
+    /** As a client of other processes encodes it. */
+    private static OperationSpec sent(Class<?> shop) throws Exception {
+        OperationEncoder encoder = new OperationEncoder(codecOf(shop));
+        return encoder.within(encoder)
+                .operation((Operation) shop.getMethod("operation").invoke(null), Task.Kind.CALL);
+    }
+
+    private static Object run(OperationSpec spec, Class<?> worker) throws Throwable {
+        return new OperationResolver(AllowList.everything(), worker.getClassLoader(), codecOf(worker))
+                .resolve(spec)
+                .invoke(new Object[] {100});
+    }
+
+    @Test
+    void aNameIsRefusedAfterAHelperHasChangedButNotAfterAnUnrelatedEdit() throws Exception {
+        Class<?> first = shop(1, 1);
+        try (Session session = new InlineSession(first.getClassLoader())) {
+            assertThat(compute(session, first, "task")).isEqualTo(101);
+            assertThat(compute(session, first, "step")).isEqualTo(1);
+            Class<?> mended = shop(2, 1);
+
+            assertThat(compute(session, shop(1, 2), "task")).isEqualTo(101);
+            assertThatThrownBy(() -> compute(session, mended, "task"))
+                    .isInstanceOf(GraphRejectedException.class)
+                    .hasMessageContainingAll(
+                            "the code of Shop.gross or of a method that it calls has changed", "delete the graph");
+            assertThat(compute(session, mended, "step"))
+                    .as("a declared step has its own rules")
+                    .isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aNameIsRefusedAfterAStaticSettingHasChangedButNotAfterACounterHas() throws Exception {
+        Class<?> shop = shop(0, 0);
+        try (Session session = new InlineSession(shop.getClassLoader())) {
+            shop.getField("taxPercent").set(null, 19);
+            assertThat(compute(session, shop, "task")).isEqualTo(119);
+            assertThat(compute(session, shop, "task")).isEqualTo(119);
+            shop.getField("taxPercent").set(null, 7);
+
+            assertThatThrownBy(() -> compute(session, shop, "task"))
+                    .hasMessageContaining("the static field shop.Shop.taxPercent");
+        }
+    }
+
+    @Test
+    void aWorkerRefusesToReadAnotherValueThanTheClientHasSet() throws Throwable {
+        Class<?> client = shop(0, 0);
+        Class<?> worker = builds.reload(client);
+        client.getField("taxPercent").set(null, 19);
+        client.getField("unread").set(null, 1);
+        worker.getField("host").set(null, "worker");
+        worker.getField("calls").set(null, 8);
+        OperationSpec spec = sent(client);
+
+        assertThatThrownBy(() -> run(spec, worker))
+                .hasMessageContainingAll("shop.Shop.taxPercent", "as an argument", "@ProcessLocal");
+        worker.getField("taxPercent").set(null, 19);
+        assertThat(run(spec, worker)).isEqualTo(119);
+
+        client.getField("calls").set(null, 100);
+        assertThatThrownBy(() -> run(sent(client), worker)).hasMessageContaining("shop.Shop.calls");
+    }
+
+    @Test
+    void theValueOfAStaticFieldDoesNotTravel() throws Exception {
+        Class<?> client = shop(0, 0);
+        client.getField("password").set(null, "open-sesame");
+        PackedWriter row = new PackedWriter();
+
+        TableCodec.write(row, sent(client));
+
+        assertThat(new String(row.toBytes(), StandardCharsets.ISO_8859_1)).doesNotContain("sesame");
+        assertThat(TableCodec.readOperation(new PackedReader(row.toBytes())).statics())
+                .map(StaticValue::field)
+                .containsExactly("shop.Shop.password", "shop.Shop.taxPercent");
+    }
+}
