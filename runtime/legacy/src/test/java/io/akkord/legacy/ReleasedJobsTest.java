@@ -7,7 +7,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.Task;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.compiler.GraphCompiler;
-import io.akkord.core.supervisor.SubmissionHash;
+import io.akkord.core.supervisor.state.SubmissionHash;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.value.ValueCodec;

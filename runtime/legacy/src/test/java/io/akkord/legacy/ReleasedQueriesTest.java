@@ -3,7 +3,7 @@ package io.akkord.legacy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.core.graph.GraphSegment;
-import io.akkord.core.supervisor.SubmissionHash;
+import io.akkord.core.supervisor.state.SubmissionHash;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.table.internal.scan.Selection;

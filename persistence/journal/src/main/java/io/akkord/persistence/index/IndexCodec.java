@@ -13,7 +13,7 @@ import io.akkord.core.graph.Provenance;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.name.NameRecord.Output;
 import io.akkord.core.name.RestingGraph;
-import io.akkord.core.supervisor.SubmissionHash;
+import io.akkord.core.supervisor.state.SubmissionHash;
 import io.akkord.core.supervisor.TaskResult;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.schema.GraphEventSchema;

@@ -9,7 +9,7 @@ import io.akkord.core.graph.Provenance;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.supervisor.ResultQueries;
-import io.akkord.core.supervisor.SubmissionHash;
+import io.akkord.core.supervisor.state.SubmissionHash;
 import io.akkord.core.supervisor.Summaries;
 import io.akkord.core.supervisor.TaskResult;
 import io.akkord.core.supervisor.WorkerSessions;

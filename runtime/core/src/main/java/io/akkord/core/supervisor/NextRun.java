@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor;
 
+import io.akkord.core.supervisor.state.SubmissionHash;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.await.ExposedValues;

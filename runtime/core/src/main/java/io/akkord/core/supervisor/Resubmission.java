@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor;
 
+import io.akkord.core.supervisor.state.SubmissionHash;
 import io.akkord.core.graph.CodeComparison;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.core.supervisor.state.SubmissionHash;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.GraphSegment;

@@ -18,7 +18,7 @@ import io.akkord.core.graph.Provenance;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.TableCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
-import io.akkord.core.supervisor.SubmissionHash;
+import io.akkord.core.supervisor.state.SubmissionHash;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.value.ValueCodec;

@@ -11,7 +11,6 @@ import io.akkord.core.await.ScheduleState;
 import io.akkord.core.graph.CodeComparison;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.supervisor.SubmissionHash;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

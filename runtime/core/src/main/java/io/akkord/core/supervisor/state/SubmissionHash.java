@@ -1,4 +1,4 @@
-package io.akkord.core.supervisor;
+package io.akkord.core.supervisor.state;
 
 import io.akkord.api.internal.OldData;
 import io.akkord.core.await.Inheritance;
@@ -11,7 +11,6 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.packed.LayoutHeader;
 import io.akkord.core.packed.Sha256;
-import io.akkord.core.supervisor.state.GraphView;
 import java.io.ByteArrayOutputStream;
 import java.util.function.Function;
 import java.util.function.Predicate;
