@@ -51,9 +51,9 @@ public final class ChunkedArrays {
      * the program is killed and makes the same call again, the graph resumes, and a write skips the chunks that are
      * recorded as written.
      *
-     * <p>Repeating a finished call returns its recorded result and writes nothing. It warns if the input files have
-     * changed or the output was deleted. Another expression or destination under the same name causes a
-     * {@link io.akkord.api.GraphRejectedException}, so use a different name for each call.
+     * <p>Repeating a finished call returns its recorded result and writes nothing. It throws a
+     * {@link io.akkord.api.GraphRejectedException} if the input files have changed or the output was deleted. So does
+     * another expression or destination under the same name, so use a different name for each call.
      *
      * <pre>{@code
      * ChunkedArrays.in(akkord).named("noise").writeZarr(Randoms.seeded(42).normal(1_000, 1_000), "noise.zarr");
@@ -74,7 +74,8 @@ public final class ChunkedArrays {
     }
 
     /**
-     * Opens a Zarr array of version 2 or 3, reading only its metadata.
+     * Opens a Zarr array of version 2 or 3, reading only its metadata. As in xarray, the attributes {@code scale_factor}
+     * and {@code add_offset} are applied, and elements that equal {@code _FillValue} or {@code missing_value} become NaN.
      *
      * @param url the path or URL of the array's directory
      * @throws IllegalArgumentException if the directory contains no array or uses an unsupported feature
@@ -83,6 +84,17 @@ public final class ChunkedArrays {
     public Chunked zarr(String url) {
         return ZarrArrays.open(url);
     }
+
+    /**
+     * Opens a Zarr array like {@link #zarr}, but ignores its attributes and gives the numbers as they are stored. This
+     * corresponds to xarray's {@code mask_and_scale=False}.
+     *
+     * @param url the path or URL of the array's directory
+     */
+    public Chunked rawZarr(String url) {
+        return ZarrArrays.open(ArrayFile.of(url), true);
+    }
+
 
     /**
      * Opens an {@code .npy} file with chunks of about {@link Chunks#AUTO_BYTES}, reading only its header.
@@ -139,7 +151,7 @@ public final class ChunkedArrays {
      *
      * <p>The directory must be empty or absent, unless it holds an array and you call {@link #overwrite}.
      *
-     * @param array the array to write, whose first chunk determines the shape of the stored chunks
+     * @param array the array to write, whose largest chunk determines the shape of the stored chunks
      * @param url the path or URL of the array's directory
      * @param version the Zarr format version, 2 or 3
      * @throws IllegalArgumentException if the version is unsupported or the array is read from the same directory
@@ -147,7 +159,8 @@ public final class ChunkedArrays {
      * @see ZarrArrays#saving(Chunked, String, int)
      */
     public void writeZarr(Chunked array, String url, int version) {
-        write(ZarrArrays.saving(array, ArrayFile.of(url), version, overwrites), ArrayFile.of(url), Zarr::exists);
+        ArrayFile directory = ArrayFile.of(url);
+write(ZarrArrays.saving(array, directory, version, overwrites), directory, _ -> Zarr.isComplete(directory));
     }
 
     /**
@@ -165,33 +178,32 @@ public final class ChunkedArrays {
      * @see NumpyFiles#savingStack(Chunked, String)
      */
     public List<String> writeNpyStack(Chunked array, String url) {
-        return write(Task.gather(NumpyFiles.savingStack(array, url, overwrites)), ArrayFile.of(url), Stack::exists);
+        return write(Task.gather(NumpyFiles.savingStack(array, url, overwrites)), ArrayFile.of(url), files -> Stack.isComplete(ArrayFile.of(url), files.size()));
     }
 
-    private interface OutputTest {
-        boolean exists(ArrayFile directory) throws IOException;
+private interface OutputTest<T> {
+        boolean isComplete(T result) throws IOException;
     }
 
-    private <T> T write(Task<T> task, ArrayFile directory, OutputTest output) {
-        if (graph == null || !InputVersions.check(session, graph, task)) {
+    private <T> T write(Task<T> task, ArrayFile directory, OutputTest<T> output) { if (graph == null || !InputVersions.check(session, graph, task)) {
             return run(task);
         }
         T result = run(task);
         String name = graph;
-        Recorded.value("the output of the graph " + name, () -> warnIfGone(name, directory, output));
+        Recorded.value("the output of the graph " + name, () -> requireOutput(name, directory, result, output));
         return result;
     }
 
     /** Returns true, which a task records so that its replays do not look again. */
-    private static boolean warnIfGone(String graph, ArrayFile directory, OutputTest output) {
+private static <T> boolean requireOutput(String graph, ArrayFile directory, T result, OutputTest<T> output) {
         try {
-            if (!output.exists(directory)) {
-                InputVersions.warn(graph, "its output " + directory + " has been deleted");
+            if (!output.isComplete(result)) {
+                throw InputVersions.refusal(graph, "its output " + directory + " or a part of it has been deleted");
             }
+            return true;
         } catch (IOException e) {
-            InputVersions.warn(graph, "its output " + directory + " cannot be checked (" + e.getMessage() + ")");
+            throw directory.failed("check", e);
         }
-        return true;
     }
 
     private <T> T run(Task<T> task) {

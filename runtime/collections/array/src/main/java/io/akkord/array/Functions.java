@@ -18,8 +18,11 @@ public sealed interface Functions extends ArrayOperand permits Chunked {
         return Chunked.of(Expressions.cast(nodeOf(this), type));
     }
 
-    /**
-     * Returns the elements of {@code then} where this array is true, and the elements of {@code otherwise} elsewhere.
+/**
+     * Returns the elements of {@code then} where this array is true, and the elements of {@code otherwise} elsewhere,
+     * like {@code np.where(this, then, otherwise)}.
+     *
+     * @throws IllegalArgumentException if this array is not boolean
      */
     default Chunked where(Chunked then, Chunked otherwise) {
         return Chunked.of(Expressions.where(nodeOf(this), then.node(), otherwise.node()));

@@ -1,5 +1,6 @@
 package io.akkord.array;
 
+import io.akkord.array.internal.store.DaskInfo;
 import io.akkord.api.Operation2;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
@@ -100,7 +101,7 @@ public final class NumpyFiles {
                 chunks,
                 List.of(),
                 (chunk, lowering) ->
-                        Task.call(Npy::readPart, new StoredPart(name, file.type(), chunks.region(chunk)))));
+                        Task.call(Npy::readPart, new StoredPart(name, file.type(), chunks.region(chunk), file.version()))));
     }
 
     /** Implements {@link ChunkedArrays#npz}. */
@@ -134,6 +135,7 @@ public final class NumpyFiles {
 
     /**
      * Opens a directory of files named {@code 0.npy}, {@code 1.npy} and so on, as written by {@link #savingStack}.
+     * A stack of Dask's {@code to_npy_stack} may lie along any axis.
      *
      * @throws IllegalArgumentException if the directory has no such files or their numbering has a gap
      */
@@ -142,15 +144,36 @@ public final class NumpyFiles {
     }
 
     /** Opens a directory of numbered files by path or URL, like {@link #openStack(Path)}. */
-    public static Chunked openStack(String url) {
+public static Chunked openStack(String url) {
         List<String> files = Recorded.value("the stack " + url, () -> filesOfStack(ArrayFile.of(url)));
-        return stack(files.toArray(String[]::new));
+        ArrayFile last = ArrayFile.of(files.getLast());
+        return last.equals(ArrayFile.of(url).resolve(DaskInfo.NAME))
+                ? stackOfDask(last, files.subList(0, files.size() - 1))
+                : stack(files.toArray(String[]::new));
     }
 
+    /** Dask stacks along any axis, and leaves the further files of a longer stack that it has overwritten. */
+    private static Chunked stackOfDask(ArrayFile info, List<String> files) {
+        Chunks chunks = Chunks.of(Recorded.value("the chunks in " + info.url(), () -> DaskInfo.chunks(info)));
+        int axis = IntStream.range(0, chunks.rank()).filter(each -> chunks.lengths(each).length > 1).findFirst().orElse(0);
+        Chunked[] parts = files.stream().limit(chunks.count()).map(NumpyFiles::openWhole).toArray(Chunked[]::new);
+        for (int i = 0; i < chunks.count(); i++) {
+            if (i == parts.length || !Arrays.equals(parts[i].shape(), Shapes.toLongs(chunks.chunkShape(i)))) {
+                throw new IllegalArgumentException(info + " describes a stack with the chunks " + chunks + ", but " + i + ".npy "
+                        + (i == parts.length ? "is missing" : "has shape " + Shapes.text(parts[i].shape())) + "; save the stack again");
+            }
+        }
+        return Create.concatenate(axis, parts);
+    }
+
+    /** Returns the numbered files in their order, followed by the description if Dask has written one. */
     private static List<String> filesOfStack(ArrayFile directory) {
+boolean hasInfo;
         Set<Integer> numbers = new TreeSet<>();
         try {
-            directory.names().stream()
+            List<String> names = directory.names();
+hasInfo = names.contains(DaskInfo.NAME);
+names.stream()
                     .filter(name -> name.matches("(0|[1-9]\\d{0,8})\\.npy"))
                     .forEach(name -> numbers.add(Integer.parseInt(name.substring(0, name.indexOf('.')))));
         } catch (IOException e) {
@@ -167,7 +190,8 @@ public final class NumpyFiles {
             }
             files.add(directory.resolve(number + ".npy").url());
         }
-        return files;
+        if (hasInfo) { files.add(directory.resolve(DaskInfo.NAME).url()); }
+return files;
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.akkord.array;
 
+import io.akkord.array.internal.kernel.Quantiles;
+import io.akkord.api.internal.Recorded;
 import static io.akkord.array.ArrayOperand.nodeOf;
 
 import io.akkord.array.internal.expr.Cumulating;
@@ -61,17 +63,31 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
         return Chunked.of(OrderStatistics.top(nodeOf(this), Math.abs(k), along(axis), k > 0));
     }
 
-    /**
-     * Returns linearly interpolated percentiles of all elements.
-     *
-     * <p>The result is exact for up to 65,536 elements. Larger arrays are summarized in a tree with a fan-in of 16, and
-     * each level adds a rank error of at most about 1 in 65,536.
+/**
+     * Returns exact, linearly interpolated percentiles of all elements. More than 65,536 elements take two passes, between
+     * which the workers keep or spill the chunks.
      *
      * @param percents the percentiles to compute, from 0 to 100
      */
     default Chunked percentile(double... percents) {
         requirePercents(percents);
-        return Chunked.of(OrderStatistics.percentiles(nodeOf(this), percents));
+        // A workflow whose history has an approximate percentile goes on with it.
+        return Chunked.of(nodeOf(this)).size() > Quantiles.MOST && Recorded.mayAdd("exact percentiles")
+                ? Chunked.of(OrderStatistics.exactPercentiles(nodeOf(this), percents))
+                : approximatePercentile(percents);
+    }
+
+    /**
+     * Estimates percentiles of all elements in one pass, which keeps no chunk.
+     *
+     * <p>The elements are summarized in a tree with a fan-in of 16, and each level may move a rank by 1 in 65,536 of
+     * them. Where values lie far apart, as in the tail beyond the 99.99th percentile, an estimate can be far off.
+     *
+     * @param percents the percentiles to estimate, from 0 to 100
+     */
+    default Chunked approximatePercentile(double... percents) {
+        requirePercents(percents);
+        return Chunked.of(OrderStatistics.approximatePercentiles(nodeOf(this), percents));
     }
 
     /**

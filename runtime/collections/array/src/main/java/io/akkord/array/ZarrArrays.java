@@ -39,6 +39,9 @@ public final class ZarrArrays {
     /**
      * Opens a Zarr directory as a lazy array, reading only its metadata.
      *
+     * <p>As in xarray, the attributes {@code scale_factor} and {@code add_offset} are applied, and elements that equal
+     * {@code _FillValue} or {@code missing_value} become NaN. {@link ChunkedArrays#rawZarr} gives the stored numbers.
+     *
      * <p>Groups, irregular chunks, filters, bz2 and lzma compression, and string, date and structured elements are not
      * supported.
      *
@@ -46,25 +49,21 @@ public final class ZarrArrays {
      * @throws IllegalArgumentException if the directory contains no array or uses an unsupported feature
      */
     public static Chunked open(Path directory) {
-        return open(ArrayFile.of(directory));
+        return open(ArrayFile.of(directory), false);
     }
 
     /** Opens a Zarr array by path or URL, like {@link #open(Path)}. */
     public static Chunked open(String url) {
-        return open(ArrayFile.of(url));
+        return open(ArrayFile.of(url), false);
     }
 
-    private static Chunked open(ArrayFile directory) {
-        ZarrShape stored = Recorded.value("the Zarr array " + directory.url(), () -> ZarrShape.of(directory));
+    static Chunked open(ArrayFile directory, boolean isRaw) {
+        ZarrShape stored = Recorded.value("the Zarr array " + directory.url(), () -> ZarrShape.of(directory, isRaw));
         Chunks chunks = stored.shape().length == 0 ? Chunks.of() : Chunks.regular(stored.shape(), stored.part());
         String path = directory.url();
-        return Chunked.of(new Node(
-                "read-zarr",
-                stored.type(),
-                chunks,
-                List.of(),
-                (chunk, lowering) ->
-                        Task.call(Zarr::readPart, new StoredPart(path, stored.type(), chunks.region(chunk)))));
+        Chunked raw = Chunked.of(new Node("read-zarr", stored.type(), chunks, List.of(),
+(chunk, lowering) -> Task.call(Zarr::readPart, new StoredPart(path, stored.type(), chunks.region(chunk), stored.version()))));
+return stored.packing().map(packing -> packing.unpack(raw)).orElse(raw);
     }
 
     /**
@@ -74,7 +73,7 @@ public final class ZarrArrays {
      * <p>The writes are idempotent effects. The task fails if the directory holds an array or other files. Use
      * {@link #replacing} to overwrite an array.
      *
-     * <p>The array is rechunked to the shape of its first chunk. Each chunk is written uncompressed by a separate task,
+     * <p>The array is rechunked to the shape of its largest chunk. Each chunk is written uncompressed by a separate task,
      * so the array may be larger than memory.
      *
      * @param array the array to write; rechunk it first to choose the stored chunk size
@@ -115,10 +114,9 @@ public final class ZarrArrays {
         if (version != 2 && version != 3) {
             throw new IllegalArgumentException("Zarr has the versions 2 and 3, not " + version);
         }
-        int[] first = new int[array.rank()];
-        Arrays.setAll(first, axis -> Math.max(1, array.chunks().lengths(axis)[0]));
-        Node node = (array.rank() == 0 ? array : array.rechunk(first)).node();
-        ZarrMeta meta = ZarrMeta.of(array.dtype(), array.shape(), first, version);
+        int[] largest = storedChunk(array.chunks());
+        Node node = (array.rank() == 0 ? array : array.rechunk(largest)).node();
+        ZarrMeta meta = ZarrMeta.of(array.dtype(), array.shape(), largest, version);
         List<Task<Block>> tasks = new Lowering(List.of(node)).all(node);
         Sources.of(tasks).refuseZarr(directory);
         String path = directory.url();
@@ -141,5 +139,14 @@ public final class ZarrArrays {
                         Task.literal(version),
                         Task.gather(parts))
                 .effect();
+    }
+
+    /** A workflow whose history has saved chunks of the first one's shape goes on with these. */
+    private static int[] storedChunk(Chunks chunks) {
+        int[] first = new int[chunks.rank()];
+        int[] largest = new int[chunks.rank()];
+        Arrays.setAll(first, axis -> Math.max(1, chunks.lengths(axis)[0]));
+        Arrays.setAll(largest, axis -> IntStream.of(chunks.lengths(axis)).reduce(1, Math::max));
+        return Arrays.equals(first, largest) || Recorded.mayAdd("Zarr chunks of the largest shape") ? largest : first;
     }
 }

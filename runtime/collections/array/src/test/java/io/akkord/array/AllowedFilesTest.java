@@ -44,7 +44,7 @@ class AllowedFilesTest {
                     () -> Npz.readAll(file),
                     () -> NpyFile.write(file.toString(), block),
                     () -> StagedZarr.beginReplacement(parent),
-                    () -> ZarrShape.of(ArrayFile.of(parent)),
+                    () -> ZarrShape.of(ArrayFile.of(parent), false),
                     () -> Stack.writePart(parent, block),
                     () -> NumpyFiles.openStack(parent))) {
                 assertThatThrownBy(task::run).hasMessageContaining("akkord.files.allow");

@@ -1,5 +1,8 @@
 package io.akkord.array;
 
+import java.util.function.Supplier;
+import java.util.List;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -97,26 +100,41 @@ class ChunkedArraysTest {
     }
 
     @Test
-    void aFinishedWriteIsRepeatedOnlyWithoutItsName() throws IOException {
-        Path metadata = folder.resolve("out/zarr.json");
-        arrays.named("job").writeZarr(numbers(), at("out"));
-        Files.delete(metadata);
-
-        arrays.named("job").writeZarr(numbers(), at("out"));
-        assertThat(metadata).doesNotExist();
-
-        arrays.overwrite().writeZarr(numbers(), at("out"));
-        assertThat(metadata).exists();
+void aFinishedWriteIsRefusedIfAPartOfItsOutputIsGone() throws IOException {
+        Map<String, Runnable> jobs = Map.of(
+                "zarr/c/1/1", () -> arrays.named("zarr").writeZarr(numbers(), at("zarr")),
+                "head/.zarray", () -> arrays.named("head").writeZarr(numbers(), at("head"), 2),
+                "stack/1.npy", () -> arrays.named("stack").writeNpyStack(numbers(), at("stack")));
+        for (Map.Entry<String, Runnable> job : jobs.entrySet()) {
+            job.getValue().run();
+            job.getValue().run();
+            Files.delete(folder.resolve(job.getKey()));
+            assertThatThrownBy(job.getValue()::run).isInstanceOf(GraphRejectedException.class).hasMessageContaining("has been deleted");
+        }
     }
 
     @Test
-    void aNamedComputationReturnsItsRecordedResult() {
+void aGraphOfTheUserIsRefusedIfItsArrayWasReplaced() {
         arrays.writeZarr(numbers(), at("in"));
-        Block first = arrays.named("sum").compute(arrays.zarr(at("in")).sum());
+        arrays.writeNpyStack(numbers(), at("stack"));
+        List<Runnable> jobs = List.of(
+                () -> session.compute("zarr", arrays.zarr(at("in")).sum().task()),
+                () -> session.compute("stack", arrays.npyStack(at("stack")).sum().task()));
+        jobs.forEach(Runnable::run);
+        jobs.forEach(Runnable::run);
         arrays.overwrite().writeZarr(numbers().plus(1), at("in"));
+        arrays.overwrite().writeNpyStack(numbers().plus(1), at("stack"));
 
-        assertThat(arrays.named("sum").compute(arrays.zarr(at("in")).sum())).isEqualTo(first);
-        assertThat(arrays.compute(arrays.zarr(at("in")).sum()).longs()).containsExactly(78);
+        assertThat(jobs).allSatisfy(job -> assertThatThrownBy(job::run).isInstanceOf(GraphRejectedException.class));
+    }
+
+    @Test
+    void aZarrArrayIsStoredInChunksOfTheLargestShape() {
+        Chunked padded = Create.arange(3600).reshape(60, 60).pad(Boundary.EDGE, 0, new int[] {1, 1}, new int[] {1, 1});
+        arrays.writeZarr(padded, at("padded"));
+
+        assertThat(arrays.zarr(at("padded")).chunks().count()).isEqualTo(4);
+        assertThat(arrays.compute(arrays.zarr(at("padded")))).isEqualTo(arrays.compute(padded));
     }
 
     @Test
@@ -130,28 +148,21 @@ class ChunkedArraysTest {
     }
 
     @Test
-    void aRepeatedNamedCallWarnsIfItsInputHasChangedOrItsOutputIsGone() throws IOException {
+void aRepeatedNamedCallIsRefusedIfAnInputHasChanged() throws IOException {
         arrays.writeZarr(numbers(), at("in"));
         arrays.writeNpyStack(numbers(), at("stack"));
-        Chunked sum = arrays.zarr(at("in")).plus(arrays.npyStack(at("stack")));
-        ChunkedArrays job = arrays.overwrite().named("job");
-        for (int call = 0; call < 2; call++) {
-            assertThat(Warnings.during(() -> job.writeZarr(sum, at("out")))).isEmpty();
-        }
+        Supplier<Block> job = () -> arrays.named("job").compute(arrays.zarr(at("in")).plus(arrays.npyStack(at("stack"))).sum());
+        assertThat(job.get()).isEqualTo(job.get());
 
-        Files.delete(folder.resolve("out/zarr.json"));
-        assertThat(Warnings.during(() -> job.writeZarr(sum, at("out"))))
-                .contains("has been deleted")
-                .doesNotContain("have changed");
-        arrays.overwrite().writeZarr(numbers().plus(1), at("in"));
-        assertThat(Warnings.during(() -> job.writeZarr(sum, at("out")))).contains("have changed");
+        Files.delete(folder.resolve("in/c/1/1"));
+        assertThatThrownBy(job::get)
+                .isInstanceOf(GraphRejectedException.class)
+                .hasMessageContaining("have changed, such as " + at("in") + ";");
 
         session.delete(GraphId.of("job"));
-        for (int call = 0; call < 2; call++) {
-            assertThat(Warnings.during(() -> job.writeZarr(sum, at("out")))).isEmpty();
-        }
-        arrays.overwrite().writeNpyStack(numbers().plus(1), at("stack"));
-        assertThat(Warnings.during(() -> job.writeZarr(sum, at("out")))).contains("have changed");
+        assertThat(job.get().longs()).containsExactly(2 * 66 - 8 - 11);
+        session.delete(GraphId.of("job.inputs"));
+        assertThatThrownBy(job::get).hasMessageContaining("cannot be compared");
     }
 
     static String sumOnce(String url) {
@@ -162,14 +173,12 @@ class ChunkedArraysTest {
     }
 
     @Test
-    void aTaskThatRepeatsANamedCallWarnsIfItsInputHasChanged() {
+void aTaskThatRepeatsANamedCallFailsIfItsInputHasChanged() {
         arrays.writeZarr(numbers(), at("in"));
         Task<String> job = Task.call(ChunkedArraysTest::sumOnce, at("in")).impure();
-        for (int call = 0; call < 2; call++) {
-            assertThat(Warnings.during(() -> session.compute(job))).isEmpty();
-        }
+        assertThat(session.compute(job)).isEqualTo(session.compute(job));
 
         arrays.overwrite().writeZarr(numbers().plus(1), at("in"));
-        assertThat(Warnings.during(() -> session.compute(job))).contains("\"copy\"", "\"sum\"", "have changed");
+        assertThatThrownBy(() -> session.compute(job)).hasStackTraceContaining("have changed");
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.array;
 
+import java.nio.file.StandardCopyOption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -66,6 +67,55 @@ class ForeignFilesTest {
     }
 
     @Test
+    void whatXarrayAndDaskSaveIsReadAsTheyReadIt() throws Exception {
+        assertThat(unpacked(resource("xarray.zip"))).hasSize(31).allSatisfy(folder -> {
+            Path array = folder.resolve("array");
+            boolean isStack = folder.getFileName().toString().startsWith("stack");
+            assertThat((isStack ? NumpyFiles.openStack(array) : ZarrArrays.open(array)).compute(session))
+                    .as(folder.toString())
+                    .isEqualTo(Npy.read(folder.resolve("expected.npy")));
+        });
+        String packed = directory.resolve("zarr-2-packed/array").toString();
+        assertThat(ChunkedArrays.in(session).rawZarr(packed).compute(session).ints()).startsWith(735, 810, -32767);
+    }
+
+    @Test
+    void aStackThatDoesNotMatchItsDescriptionIsRefused() throws Exception {
+        unpacked(resource("xarray.zip"));
+        Path stack = directory.resolve("stack-1/array");
+        Files.move(stack.resolve("3.npy"), stack.resolve("1.npy"), StandardCopyOption.REPLACE_EXISTING);
+        assertThatThrownBy(() -> NumpyFiles.openStack(stack)).hasMessageContaining("1.npy has shape (4, 1, 8)");
+        Files.delete(stack.resolve("2.npy"));
+        Files.delete(stack.resolve("1.npy"));
+        assertThatThrownBy(() -> NumpyFiles.openStack(stack)).hasMessageContaining("1.npy is missing");
+        Files.writeString(stack.resolve("info"), "chunks of columns");
+        assertThatThrownBy(() -> NumpyFiles.openStack(stack)).hasMessageContaining("axis of the stack is unknown");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "\"scale_factor\": [1, 2]", "\"_FillValue\": \"none\"", "\"missing_value\": 0.5", "\"_Unsigned\": \"true\"", "\"_ARRAY_DIMENSIONS\": [\"x\"]"})
+    void attributesWithoutOneMeaningAreRefusedUnlessTheStoredNumbersAreWanted(String attribute) throws IOException {
+        Files.writeString(directory.resolve(".zarray"), SECOND);
+        Files.writeString(directory.resolve(".zattrs"), "{" + attribute + "}");
+        assertThatThrownBy(() -> ZarrArrays.open(directory)).hasMessageContaining("rawZarr");
+        assertThat(ChunkedArrays.in(session).rawZarr(directory.toString()).compute(session).longs()).containsExactly(0, 0);
+    }
+
+    @Test
+    void chunksUnderAnotherSeparatorAreNeverTakenForMissingOnes() throws IOException {
+        Chunked numbers = Create.arange(16).reshape(4, 4).rechunk(2, 2);
+        session.compute(ZarrArrays.saving(numbers, directory, 2));
+        Files.move(directory.resolve("1.0"), Files.createDirectory(directory.resolve("1")).resolve("0"));
+        assertThat(ZarrArrays.open(directory).compute(session)).isEqualTo(numbers.compute(session));
+
+        Path metadata = directory.resolve(".zarray");
+        Files.writeString(metadata, Files.readString(metadata).replace("{", "{\"dimension_separator\": \"/\", "));
+        assertThatThrownBy(() -> ZarrArrays.open(directory).compute(session)).hasStackTraceContaining("has the separator \"/\"");
+    }
+
+
+    @Test
     void anArchiveGivesTheArraysThatCanBeReadAndNamesTheOthers() throws Exception {
         Path archive = resource("streamed.npz");
         assertThat(ChunkedArrays.in(session)
@@ -96,6 +146,10 @@ class ForeignFilesTest {
             value = {
                 "\"compressor\": null | \"compressor\": {\"id\": \"bz2\"} | bz2",
                 "\"filters\": null    | \"filters\": [{\"id\": \"delta\"}] | delta",
+                "\"C\"                | \"K\" | \"order\" is K",
+                "\"filters\": null    | \"filters\": 1 | \"filters\" is 1",
+                "\"filters\": null    | \"shards\": [2] | unknown entry \"shards\"",
+                "\"filters\": null    | \"dimension_separator\": \"_\" | is _",
                 "<i8                  | <M8[ns] | <M8[ns]",
                 "\"fill_value\": 0    | \"fill_value\": 0.5 | fill value 0.5",
                 "\"chunks\": [2]      | \"chunks\": [0] | (0,)",
@@ -114,6 +168,10 @@ class ForeignFilesTest {
             value = {
                 "\"array\"            | \"group\"         | group",
                 "\"float32\"          | \"string\"        | string",
+                "\"default\"          | \"fanout\"        | fanout",
+                "\"fill_value\": 0    | \"origin\": [1]   | unknown entry \"origin\"",
+                "\"bytes\"            | \"bytes\", \"configuration\": {\"endian\": \"pdp\"} | pdp",
+                "\"bytes\"            | \"bytes\", \"configuration\": {\"bits\": 12} | bits",
                 "\"regular\"          | \"rectilinear\"   | rectilinear",
                 "\"bytes\"            | \"vlen-utf8\"     | vlen-utf8",
                 "{\"name\": \"bytes\"}| {\"name\": \"bytes\"}, {\"name\": \"numcodecs.bz2\"} | numcodecs.bz2"

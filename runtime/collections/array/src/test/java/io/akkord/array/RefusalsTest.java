@@ -124,4 +124,11 @@ class RefusalsTest {
         assertThat(x.plus(x.transpose()).sum().explain()).contains("normal", "add+sum", "35 tasks");
         assertThat(x.visualize()).startsWith("<svg").contains("normal").endsWith("</svg>\n");
     }
+
+    @Test
+    void theConditionOfWhereMustBeBoolean() {
+        Chunked x = Create.of(new double[] {275, 285});
+
+        assertThatThrownBy(() -> x.where(x.greater(280), Double.NaN)).hasMessageContaining("condition.where(then, otherwise)");
+    }
 }

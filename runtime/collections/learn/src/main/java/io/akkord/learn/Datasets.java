@@ -64,11 +64,10 @@ public final class Datasets {
      * Returns a copy that stores a single dataset in a graph with the given name.
      *
      * <p>A restarted program that uses the same name gets an equal dataset, which allows its named trainings to resume.
-     * Creating the dataset fails if the table files or images have changed since the name was first used. Datasets from
+     * Creating the dataset fails if its files have changed since the name was first used. Datasets from
      * Java arrays do not need a name.
      *
-     * <p>An unnamed dataset is stored again on every run of the program. A named dataset whose array files have changed
-     * keeps its original rows, and warns unless it is created in a task.
+     * <p>An unnamed dataset is stored again on every run of the program. 
      *
      * @param graph the name of the graph that stores the rows; use a separate name for each dataset
      * @see Dataset#delete
@@ -161,8 +160,12 @@ public final class Datasets {
         return ImageFiles.list(session, place);
     }
 
-    void checkArrayFiles(Task<?> partitions) {
-        name.ifPresent(graph -> InputVersions.check(session, graph.value(), partitions));
+void checkArrayFiles(Task<?> partitions) {
+        try {
+            name.ifPresent(graph -> InputVersions.check(session, graph.value(), partitions));
+        } catch (GraphRejectedException refused) {
+            throw new LearnException(String.valueOf(refused.getMessage()), refused);
+        }
     }
 
     long partitionBytes() {

@@ -92,7 +92,8 @@ public final class EarlierValues implements OldValues {
     private static RecordChange changeOf(String className) {
         Map<String, RecordChange> changes = switch (className.split("\\.")[2]) {
             case "api" -> ApiRecords.CHANGES;
-            case "bag" -> BagRecords.CHANGES;
+            case "array" -> ArrayRecords.CHANGES;
+case "bag" -> BagRecords.CHANGES;
             case "image" -> ImageRecords.CHANGES;
             case "learn" -> LearnRecords.CHANGES;
             case "stream" -> StreamRecords.CHANGES;

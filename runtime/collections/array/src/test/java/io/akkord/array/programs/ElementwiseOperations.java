@@ -166,6 +166,6 @@ final class ElementwiseOperations {
                 Catalogue.ANY,
                 List.of(Drawn::broadcast, Drawn::same),
                 Drawn::nothing,
-                (arrays, p) -> arrays.get(0).where(arrays.get(1), arrays.get(2))));
+                (arrays, p) -> arrays.get(0).astype(DType.BOOLEAN).where(arrays.get(1), arrays.get(2))));
     }
 }

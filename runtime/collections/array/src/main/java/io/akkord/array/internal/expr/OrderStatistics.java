@@ -1,5 +1,10 @@
 package io.akkord.array.internal.expr;
 
+import java.util.stream.IntStream;
+import java.util.stream.Gatherers;
+import java.util.function.Function;
+import io.akkord.array.internal.kernel.Brackets;
+import io.akkord.array.Shapes;
 import io.akkord.api.Operation2;
 import io.akkord.api.Task;
 import io.akkord.array.Block;
@@ -86,16 +91,36 @@ public final class OrderStatistics {
                 (chunk, lowering) -> Calls.call(Sorting::percentiles, spec, lowering.task(whole, chunk)));
     }
 
-    /** Percentiles of all elements, by summaries. */
-    public static Node percentiles(Node input, double[] percents) {
-        Expressions.requireOrder(input, "percentile");
+/** Percentiles of all elements, by summaries, which are exact for few elements. */
+    public static Node approximatePercentiles(Node input, double[] percents) {
         double[] own = percents.clone();
-        Chunks chunks = Chunks.of(new int[] {own.length});
-        return new Node("percentile", DType.DOUBLE, chunks, List.of(input), (chunk, lowering) -> {
-            List<Task<Block>> parts = new ArrayList<>();
-            lowering.all(input).forEach(task -> parts.add(task.map(Quantiles::summary)));
-            return Calls.call(Quantiles::percentiles, own, tree(parts, Quantiles::merge, Quantiles.MOST));
+        return ofAll(input, own, blocks -> Calls.call(Quantiles::percentiles, own, summary(blocks)));
+    }
+
+    /** Exact percentiles of all elements, in two passes. */
+    public static Node exactPercentiles(Node input, double[] percents) {
+        long count = Shapes.size(input.chunks().shape());
+        // Each chunk's summary and each level of the tree is thinned once.
+        long levels = 1 + IntStream.iterate(input.chunks().count(), n -> n > 1, n -> Math.ceilDiv(n, FAN_IN)).count();
+        Brackets.Wanted wanted = new Brackets.Wanted(percents.clone(), count, levels * Math.ceilDiv(count, Quantiles.MOST) + 2);
+        return ofAll(input, percents, blocks -> {
+            Task<Brackets> brackets = Calls.call(Brackets::of, wanted, summary(blocks));
+            List<Task<Brackets.Tally>> level = blocks.stream().map(block -> Task.combine(Brackets::tally, brackets, block)).toList();
+            while (level.size() > 1) {
+                level = level.stream().gather(Gatherers.windowFixed(FAN_IN)).map(group -> Task.gather(group).map(Brackets::add)).toList();
+            }
+            return Task.combine(Brackets::percentiles, brackets, level.getFirst());
         });
+    }
+
+    private static Node ofAll(Node input, double[] percents, Function<List<Task<Block>>, Task<Block>> result) {
+        Expressions.requireOrder(input, "percentile");
+        Chunks chunks = Chunks.of(new int[] {percents.length});
+        return new Node("percentile", DType.DOUBLE, chunks, List.of(input), (_, lowering) -> result.apply(lowering.all(input)));
+    }
+
+    private static Task<Block> summary(List<Task<Block>> blocks) {
+        return tree(blocks.stream().map(block -> block.map(Quantiles::summary)).toList(), Quantiles::merge, Quantiles.MOST);
     }
 
     /** Elements between neighbouring edges. */

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Percentiles of all elements, by summaries: sorted values with the number of elements that each stands for. A summary of at
  * most {@link #MOST} values is exact; a larger one is thinned to so many, evenly by rank, which moves a rank by at most
- * one part in twice {@link #MOST} of the elements.
+ * one part in {@link #MOST} of the elements.
  */
 public final class Quantiles {
 
@@ -99,6 +99,14 @@ public final class Quantiles {
         }
         return Double.isInfinite(b - a) ? a * (1 - part) + b * part : a + (b - a) * part;
     }
+
+    /** The values of a summary at some ranks, which may lie beyond its ends. */
+    static double[] atRanks(Block summary, double... ranks) {
+        double[] values = row(summary, 0);
+        double[] weights = row(summary, 1);
+        return Arrays.stream(ranks).map(rank -> at(values, weights, rank)).toArray();
+    }
+
 
     private static double at(double[] values, double[] weights, double rank) {
         double passed = 0;

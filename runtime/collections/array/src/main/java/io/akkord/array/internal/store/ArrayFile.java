@@ -1,5 +1,6 @@
 package io.akkord.array.internal.store;
 
+import io.akkord.storage.StoredFile;
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.array.internal.commit.ArrayFolder;
 import io.akkord.storage.Storage;
@@ -62,6 +63,17 @@ public record ArrayFile(String url) {
     public boolean exists() throws IOException {
         return Storage.guarded().find(located()).isPresent();
     }
+
+/** Returns a text that changes with the file. */
+    String version() {
+        try {
+            StoredFile file = Storage.guarded().stat(located());
+            return file.size() + " " + file.version();
+        } catch (IOException e) {
+            throw failed("read", e);
+        }
+    }
+
 
     /** A local file stays open, so that a range is one call of the system. */
     StoredBytes open() throws IOException {

@@ -18,4 +18,10 @@ public record ChunkNames(String prefix, String separator) {
         }
         return text.toString();
     }
+
+    /** Returns the names with slashes in place of dots, or the other way round. */
+    ChunkNames withOtherSeparator() {
+        String other = separator.equals("/") ? "." : "/";
+        return new ChunkNames(prefix.replace(separator, other), other);
+    }
 }

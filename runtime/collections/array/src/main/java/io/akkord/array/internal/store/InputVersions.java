@@ -1,5 +1,10 @@
 package io.akkord.array.internal.store;
 
+import io.akkord.api.internal.concurrent.Delays;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
@@ -22,13 +27,16 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Warns if a named graph has read array files that have changed since. The tasks name only the files, so a small graph
+ * Refuses to repeat or resume a named graph that has read array files that have changed since. The tasks name only the files, so a small graph
  * beside the named one notes their versions.
  */
 public final class InputVersions {
 
-    private static final System.Logger LOG = System.getLogger("io.akkord.array");
-    private static final String UNKNOWN = "unknown";
+    
+private static final String UNKNOWN = "unknown";
+
+    /** A task keeps its slot while it waits for the note, which may need that slot. */
+    private static final int PATIENCE_SECONDS = 30;
 
     private InputVersions() {}
 
@@ -37,6 +45,7 @@ public final class InputVersions {
      * only once, because its replays are meant to get the earlier result.
      *
      * @return whether the graph is known to exist
+     * @throws GraphRejectedException if the files are not known to be those that the graph has read
      */
     public static boolean check(Session session, String graph, Task<?> task) {
         // A workflow that does not record its collections could not tell in a replay that it has looked.
@@ -60,29 +69,31 @@ public final class InputVersions {
         return isRepeated;
     }
 
-    public static void warn(String graph, String problem) {
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "the graph \"" + graph + "\" keeps the results of an earlier run, but " + problem
-                        + "; to run it again, use a new name or delete that graph");
+public static GraphRejectedException refusal(String graph, String problem) {
+        return new GraphRejectedException("the graph \"" + graph + "\" has the results of an earlier run, but " + problem
+                + "; to run it again, use a new name or delete that graph, and to get its results, call Session.attach");
     }
 
+/** A note has a digest of all files, and may have a further line with that of each array. */
     private static void compare(String graph, String before, String now) {
         if (before.equals(UNKNOWN) || now.equals(UNKNOWN)) {
-            warn(graph, "its array files cannot be compared with those that it has read");
-        } else if (!before.equals(now)) {
-            warn(graph, "its array files have changed");
+            throw refusal(graph, "its array files cannot be compared with those that it has read, because "
+                    + (now.equals(UNKNOWN) ? "they cannot be listed" : "the graph " + graph + ".inputs has no record of them"));
+        }
+        if (!before.lines().findFirst().equals(now.lines().findFirst())) {
+            Set<String> same = before.lines().collect(Collectors.toSet());
+            List<String> others = now.lines().skip(1).filter(line -> !same.contains(line)).map(line -> line.split(" ", 2)[1]).limit(3).toList();
+            throw refusal(graph, "its array files have changed" + (same.size() == 1 || others.isEmpty() ? "" : ", such as " + String.join(", ", others)));
         }
     }
 
-    /** A task does not wait for the note, which may need its slot. */
-    private static String read(Session session, String note) {
-        return state(session, note)
-                        .filter(state ->
-                                state == GraphStatus.State.COMPLETED || !(state.isFinal() || CurrentSession.isBound()))
-                        .isPresent()
-                ? session.attach(note, String.class).await()
-                : UNKNOWN;
+    
+private static String read(Session session, String note) {
+        if (state(session, note).filter(state -> state == GraphStatus.State.COMPLETED || !state.isFinal()).isEmpty()) {
+            return UNKNOWN;
+        }
+        CompletableFuture<String> versions = session.attach(note, String.class).result().toCompletableFuture();
+        return Results.await(CurrentSession.isBound() ? Delays.completeOnTimeout(versions.copy(), UNKNOWN, PATIENCE_SECONDS, TimeUnit.SECONDS) : versions);
     }
 
     private static void write(Session session, String note, String version) {
@@ -92,7 +103,7 @@ public final class InputVersions {
             }
             Results.await(session.submit(note, Task.literal(version)).status());
         } catch (GraphRejectedException | GraphNotFoundException concurrent) {
-            // Another program is starting the same graph. Without any note, the next call warns.
+            // Another program is starting the same graph. Without any note, the next call is refused.
         }
     }
 
@@ -104,23 +115,32 @@ public final class InputVersions {
         }
     }
 
-    private static String versionOf(Sources sources) {
-        List<String> versions = new ArrayList<>();
+private static String versionOf(Sources sources) {
+        List<String> all = new ArrayList<>();
+        StringBuilder each = new StringBuilder();
         try {
             for (ArrayFile source : sources.files()) {
-                Optional<StoredFile> single = Storage.guarded().find(source.located());
-                List<StoredFile> files = single.isPresent()
-                        ? List.of(single.get())
-                        : Storage.guarded().files(source.located(), Integer.MAX_VALUE);
-                files.stream()
-                        .filter(file -> !ArrayFolder.isTemporary(file.name()))
-                        .forEach(file -> versions.add(file.url() + " " + file.size() + " " + file.version()));
+                List<String> versions = versionsOf(source);
+                all.addAll(versions);
+                each.append('\n').append(digest(versions)).append(' ').append(source);
             }
         } catch (IOException notListable) {
             return UNKNOWN;
         }
-        Collections.sort(versions);
-        return UUID.nameUUIDFromBytes(String.join("\n", versions).getBytes(StandardCharsets.UTF_8))
-                .toString();
+        return digest(all) + each;
+    }
+
+    private static List<String> versionsOf(ArrayFile source) throws IOException {
+        Optional<StoredFile> single = Storage.guarded().find(source.located());
+        List<StoredFile> files = single.isPresent() ? List.of(single.get()) : Storage.guarded().files(source.located(), Integer.MAX_VALUE);
+        return files.stream()
+                .filter(file -> !ArrayFolder.isTemporary(file.name()))
+                .map(file -> file.url() + " " + file.size() + " " + file.version())
+                .toList();
+    }
+
+    private static String digest(List<String> versions) {
+        String text = versions.stream().sorted().collect(Collectors.joining("\n"));
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 }

@@ -1,13 +1,15 @@
 package io.akkord.array.internal.store;
 
+import java.util.Optional;
 import io.akkord.array.DType;
 
 /** What an {@code .npy} file holds. */
-public record NpyShape(DType type, long[] shape) {
+public record NpyShape(DType type, long[] shape, Optional<String> version) {
 
     /** Reads the header of a file, by its path or URL. */
     public static NpyShape of(String path) {
-        NpyHeader header = Npy.header(ArrayFile.of(path));
-        return new NpyShape(header.code().type(), header.shape());
+        ArrayFile file = ArrayFile.of(path);
+NpyHeader header = Npy.header(file);
+return new NpyShape(header.code().type(), header.shape(), Optional.of(file.version()));
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.array.internal.store;
 
+import java.util.Set;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.array.Block;
 import io.akkord.array.internal.commit.ArrayCommit;
@@ -30,6 +31,12 @@ public final class Stack {
     public static boolean exists(ArrayFile directory) throws IOException {
         return file(directory, 0).exists();
     }
+
+    /** Whether a directory has the given number of files of a stack. */
+    public static boolean isComplete(ArrayFile directory, int files) throws IOException {
+        return exists(directory) && Set.copyOf(directory.names()).containsAll(IntStream.range(0, files).mapToObj(number -> number + ".npy").toList());
+    }
+
 
     private static ArrayFile file(ArrayFile directory, int number) {
         return directory.resolve(number + ".npy");

@@ -1,5 +1,6 @@
 package io.akkord.array.internal.store;
 
+import java.util.Optional;
 import io.akkord.array.DType;
 import io.akkord.array.Region;
 import io.akkord.array.Shapes;
@@ -10,8 +11,14 @@ import java.util.Arrays;
  *
  * @param path or URL of the file or the directory; must mean the same on all workers
  * @param type of the elements when the graph was built
+ * @param version of the file, or of the directory's metadata. It makes reading a replaced array another task, so that no
+ *     graph answers with the result of the former one.
  */
-public record StoredPart(String path, DType type, Region region) {
+public record StoredPart(String path, DType type, Region region, Optional<String> version) {
+
+    public StoredPart(String path, DType type, Region region) {
+        this(path, type, region, Optional.empty());
+    }
 
     /** Refuses what has been replaced by another array since the graph was built. */
     void check(DType typeNow, long... shapeNow) {

@@ -1,5 +1,7 @@
 package io.akkord.array.internal.store;
 
+import java.util.stream.IntStream;
+import io.akkord.storage.Storage;
 import io.akkord.array.Block;
 import io.akkord.array.internal.kernel.Rearrangement;
 import java.io.IOException;
@@ -44,6 +46,21 @@ public final class Zarr {
     public static boolean exists(ArrayFile directory) throws IOException {
         return directory.resolve(SECOND).exists() || directory.resolve(THIRD).exists();
     }
+
+    /** Whether a directory has an array with a file for each chunk, as Akkord writes it. */
+    public static boolean isComplete(ArrayFile directory) throws IOException {
+        if (!exists(directory)) {
+            return false;
+        }
+        ZarrArray array = ZarrArray.open(directory);
+        long chunks = IntStream.range(0, array.shape().length)
+                .mapToLong(axis -> Math.ceilDiv(array.shape()[axis], array.grid().chunk()[axis]))
+                .reduce(1, Math::multiplyExact);
+        return Storage.guarded().files(directory.located(), Integer.MAX_VALUE).stream()
+                .filter(file -> file.name().matches("c|[0-9][0-9.]*"))
+                .count() >= chunks;
+    }
+
 
     public static byte[] bytesOf(Chunk chunk, Block block) {
         Block whole = block;

@@ -72,23 +72,39 @@ public record ZarrArray(
             return Block.zeros(code.type(), region.shape());
         }
         try {
-            return grid.read(region, (place, part) -> read(directory, names.of(place), part));
+            return grid.read(region, (place, part) -> read(directory, place, part));
         } catch (IOException e) {
             throw directory.failed("read", e);
         }
     }
 
-    private Block read(ArrayFile directory, String name, Region part) throws IOException {
-        ArrayFile file = directory.resolve(name);
-        try (StoredBytes bytes = file.open()) {
-            return coding.read(bytes, part);
+private Block read(ArrayFile directory, int[] place, Region part) throws IOException {
+        ArrayFile file = directory.resolve(names.of(place));
+        try {
+            return readChunk(file, part);
         } catch (NoSuchFileException e) {
             // A commit removes the metadata before it moves a chunk aside, and writes it again last.
             if (!Zarr.exists(directory) || file.exists()) {
-                throw new IllegalStateException(
-                        directory + " was replaced or deleted while it was read; open it again", e);
+                throw new IllegalStateException(directory + " was replaced or deleted while it was read; open it again", e);
             }
+        }
+        ArrayFile twin = directory.resolve(names.withOtherSeparator().of(place));
+        if (twin.equals(file) || !twin.exists()) {
             return fill.everywhere(part.shape());
+        }
+        // Before zarr-python 2.8, the metadata of a nested store did not name its separator.
+        if (names.equals(new ChunkNames("", "."))) {
+            return readChunk(twin, part);
+        }
+        throw new IllegalStateException(directory + " has the chunk " + twin + ", but its metadata has the separator \""
+                + names.separator() + "\"; correct the metadata");
+    }
+
+    private Block readChunk(ArrayFile file, Region part) throws IOException {
+        try (StoredBytes bytes = file.open()) {
+            return coding.read(bytes, part);
+        } catch (NoSuchFileException e) {
+            throw e;
         } catch (IOException | RuntimeException e) {
             throw new IOException("cannot read " + file + ": " + e.getMessage(), e);
         }

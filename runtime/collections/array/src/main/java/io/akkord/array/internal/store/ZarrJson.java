@@ -72,6 +72,27 @@ final class ZarrJson {
         return Arrays.stream(longs(object, key)).mapToInt(Math::toIntExact).toArray();
     }
 
+    /** Returns the text that the object has under the key, which must be one of the choices. The first is the default. */
+    static String choice(Map<?, ?> object, String key, String... choices) {
+        Object given = object.get(key);
+        if (given != null && !List.of(choices).contains(given.toString())) {
+            throw new IllegalArgumentException("its \"" + key + "\" is " + given + " instead of " + String.join(" or ", choices));
+        }
+        return given == null ? choices[0] : given.toString();
+    }
+
+    /** Refuses other keys, which may change the meaning of the chunks, unless their values say that they do not. */
+    static void requireOnly(Map<?, ?> object, String... known) {
+        object.forEach((key, value) -> {
+            boolean isOptional = value instanceof Map<?, ?> map && Boolean.FALSE.equals(map.get("must_understand"));
+            if (value != null && !isOptional && !List.of(known).contains(key.toString())) {
+                throw new IllegalArgumentException("it has the unknown entry \"" + key
+                        + "\", which may change the meaning of its chunks; save the array without it");
+            }
+        });
+    }
+
+
     private static long notWhole(String key, @Nullable Object value) {
         throw new IllegalArgumentException("its \"" + key + "\" has " + value + " where an integer is expected");
     }

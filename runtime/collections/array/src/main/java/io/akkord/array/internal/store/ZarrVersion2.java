@@ -8,25 +8,29 @@ import org.jspecify.annotations.Nullable;
 /** Understands metadata of version 2 of the Zarr format: the file .zarray. */
 final class ZarrVersion2 {
 
-    private ZarrVersion2() {}
+    /** The entries of netCDF only name the dimensions. */
+private static final String[] KEYS = {"zarr_format", "shape", "chunks", "dtype", "compressor", "fill_value", "order", "filters", "dimension_separator", "_nczarr_array", "_NCZARR_ARRAY"};
+
+private ZarrVersion2() {}
 
     static ZarrArray parse(Map<String, @Nullable Object> json) {
-        ElementCode code = ElementCode.parse(String.valueOf(json.get("dtype")));
+        ZarrJson.requireOnly(json, KEYS);
+ZarrJson.choice(json, "zarr_format", "2");
+ElementCode code = ElementCode.parse(String.valueOf(json.get("dtype")));
         int[] chunk = ZarrJson.ints(json, "chunks");
-        Object separator = json.get("dimension_separator");
+        
         return new ZarrArray(
                 code,
                 ZarrJson.longs(json, "shape"),
                 new ChunkGrid(chunk),
-                new ChunkNames("", separator == null ? "." : separator.toString()),
+                new ChunkNames("", ZarrJson.choice(json, "dimension_separator", ".", "/")),
                 coding(json, code, chunk.length),
                 FillValue.parse(json.get("fill_value"), code));
     }
 
     private static ChunkCoding coding(Map<String, @Nullable Object> json, ElementCode code, int rank) {
         List<@Nullable Object> steps = new ArrayList<>();
-        if (json.get("filters") instanceof List<?> filters) {
-            steps.addAll(filters);
+        if (json.get("filters") != null) { steps.addAll(ZarrJson.list(json, "filters"));
         }
         if (json.get("compressor") != null) {
             steps.add(json.get("compressor"));
@@ -35,6 +39,6 @@ final class ZarrVersion2 {
                 .map(step -> ByteCodec.of(step instanceof Map<?, ?> map ? String.valueOf(map.get("id")) : "" + step))
                 .toList();
         ChunkCoding packed = new ChunkCoding.Packed(codecs, new ChunkCoding.Elements(code));
-        return "F".equals(json.get("order")) ? ChunkCoding.Transposed.reversed(rank, packed) : packed;
+        return ZarrJson.choice(json, "order", "C", "F").equals("F") ? ChunkCoding.Transposed.reversed(rank, packed) : packed;
     }
 }

@@ -23,7 +23,9 @@ final class ZarrVersion3 {
             Map.entry("complex64", "<c8"),
             Map.entry("complex128", "<c16"));
 
-    private ZarrVersion3() {}
+    private static final String[] KEYS = {"zarr_format", "node_type", "shape", "data_type", "chunk_grid", "chunk_key_encoding", "fill_value", "codecs", "attributes", "storage_transformers", "dimension_names"};
+
+private ZarrVersion3() {}
 
     /** Zarr's name for elements that are written like this. */
     static String name(String code) {
@@ -39,15 +41,18 @@ final class ZarrVersion3 {
             throw new IllegalArgumentException(
                     "it describes a " + json.get("node_type") + " instead of an array; open one of the arrays in it");
         }
-        if (json.get("storage_transformers") instanceof List<?> list && !list.isEmpty()) {
+        ZarrJson.requireOnly(json, KEYS);
+ZarrJson.choice(json, "zarr_format", "3");
+if (json.get("storage_transformers") instanceof List<?> list && !list.isEmpty()) {
             throw new IllegalArgumentException("it has storage transformers, which are not supported: " + list);
         }
-        Map<?, ?> grid = configuration(json.get("chunk_grid"));
+        
         if (!"regular".equals(name(json.get("chunk_grid")))) {
             throw new IllegalArgumentException(
                     "its chunk grid is \"" + name(json.get("chunk_grid")) + "\"; only regular grids are supported");
         }
-        String type = TYPES.get(name(json.get("data_type")));
+        Map<?, ?> grid = configuration(json.get("chunk_grid"), "chunk_shape");
+String type = TYPES.get(name(json.get("data_type")));
         ElementCode code = ElementCode.parse(type == null ? String.valueOf(json.get("data_type")) : type);
         FillValue fill = FillValue.parse(json.get("fill_value"), code);
         return new ZarrArray(
@@ -59,11 +64,16 @@ final class ZarrVersion3 {
                 fill);
     }
 
-    private static ChunkNames names(@Nullable Object encoding) {
-        boolean likeSecond = "v2".equals(name(encoding));
-        Object given = configuration(encoding).get("separator");
-        String separator = given == null ? (likeSecond ? "." : "/") : given.toString();
-        return new ChunkNames(likeSecond ? "" : "c" + separator, separator);
+private static ChunkNames names(@Nullable Object encoding) {
+        return switch (name(encoding)) {
+            case "v2" -> new ChunkNames("", ZarrJson.choice(configuration(encoding, "separator"), "separator", ".", "/"));
+            case "default" -> {
+                String separator = ZarrJson.choice(configuration(encoding, "separator"), "separator", "/", ".");
+                yield new ChunkNames("c" + separator, separator);
+            }
+            default -> throw new IllegalArgumentException(
+                    "its chunk key encoding is \"" + name(encoding) + "\"; only default and v2 are supported");
+        };
     }
 
     /** The first codecs turn the axes, one makes bytes, and the rest change these. */
@@ -72,12 +82,12 @@ final class ZarrVersion3 {
             throw new IllegalArgumentException("none of its codecs converts elements to bytes");
         }
         List<?> rest = codecs.subList(1, codecs.size());
-        Map<?, ?> own = configuration(codecs.getFirst());
-        return switch (name(codecs.getFirst())) {
-            case "transpose" -> new ChunkCoding.Transposed(ZarrJson.ints(own, "order"), coding(rest, code, fill));
-            case "bytes" -> packed(rest, new ChunkCoding.Elements(code.withOrder(!"big".equals(own.get("endian")))));
-            case "sharding_indexed" -> packed(rest, shards(own, code, fill));
-            default ->
+        Object first = codecs.getFirst();
+return switch (name(first)) {
+case "transpose" -> new ChunkCoding.Transposed(ZarrJson.ints(configuration(first, "order"), "order"), coding(rest, code, fill));
+case "bytes" -> packed(rest, new ChunkCoding.Elements(code.withOrder(isLittleEndian(first))));
+case "sharding_indexed" -> packed(rest, shards(configuration(first, "chunk_shape", "codecs", "index_codecs", "index_location"), code, fill));
+default ->
                 throw new IllegalArgumentException("its codec \"" + name(codecs.getFirst())
                         + "\" is not supported; the first codec must be transpose, bytes or sharding_indexed");
         };
@@ -96,7 +106,7 @@ final class ZarrVersion3 {
         List<ByteCodec> checks = byteCodecs(index.subList(Math.min(1, index.size()), index.size()));
         if (index.isEmpty()
                 || !"bytes".equals(name(index.getFirst()))
-                || "big".equals(configuration(index.getFirst()).get("endian"))
+                || !isLittleEndian(index.getFirst())
                 || checks.stream().anyMatch(codec -> codec != ByteCodec.CRC32C)) {
             throw new IllegalArgumentException("the index of its shards is stored by " + index
                     + "; only little-endian bytes are supported, with or without crc32c");
@@ -105,7 +115,7 @@ final class ZarrVersion3 {
                 new ChunkGrid(ZarrJson.ints(own, "chunk_shape")),
                 coding(ZarrJson.list(own, "codecs"), code, fill),
                 checks,
-                "start".equals(own.get("index_location")),
+                ZarrJson.choice(own, "index_location", "end", "start").equals("start"),
                 fill);
     }
 
@@ -114,7 +124,13 @@ final class ZarrVersion3 {
         return String.valueOf(extension instanceof Map<?, ?> map ? map.get("name") : extension);
     }
 
-    private static Map<?, ?> configuration(@Nullable Object extension) {
-        return extension instanceof Map<?, ?> map && map.get("configuration") instanceof Map<?, ?> own ? own : Map.of();
+private static Map<?, ?> configuration(@Nullable Object extension, String... known) {
+        Map<?, ?> configuration = extension instanceof Map<?, ?> map && map.get("configuration") instanceof Map<?, ?> own ? own : Map.of();
+        ZarrJson.requireOnly(configuration, known);
+        return configuration;
+    }
+
+    private static boolean isLittleEndian(@Nullable Object bytes) {
+        return ZarrJson.choice(configuration(bytes, "endian"), "endian", "little", "big").equals("little");
     }
 }
