@@ -68,7 +68,7 @@ class ReleasedJobsTest {
     private static Dataset oneHot(Dataset raw, int cities) {
         List<String> names =
                 IntStream.range(0, cities).mapToObj(i -> "city" + i).sorted().toList();
-        return raw.with(new Indicators(LAYOUT, List.of(Feature.of(LAYOUT, "city")), List.of(names)));
+        return raw.with(new Indicators(LAYOUT, List.of(Feature.of(LAYOUT, "city")), List.of(names), false));
     }
 
     static List<Task<?>> trainings(int cities) {

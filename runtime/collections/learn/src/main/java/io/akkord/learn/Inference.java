@@ -66,9 +66,10 @@ public final class Inference {
     private final Target target;
     private final boolean withProbabilities;
     private final OnDamage onDamage;
+private final boolean byPosition;
 
     private Inference(Session session, Task<Model> model, Layout layout, Target target) {
-        this(session, model, layout, target, false, OnDamage.FAIL);
+        this(session, model, layout, target, false, OnDamage.FAIL, false);
     }
 
     private Inference(
@@ -76,8 +77,7 @@ public final class Inference {
             Task<Model> model,
             Layout layout,
             Target target,
-            boolean withProbabilities,
-            OnDamage onDamage) {
+            boolean withProbabilities, OnDamage onDamage, boolean byPosition) { this.byPosition = byPosition;
         this.onDamage = onDamage;
         this.session = session;
         this.model = model;
@@ -119,7 +119,7 @@ public final class Inference {
      */
     public Inference withProbabilities() {
         requireClasses();
-        return new Inference(session, model, layout, target, true, onDamage);
+        return new Inference(session, model, layout, target, true, onDamage, byPosition);
     }
 
     /**
@@ -127,8 +127,17 @@ public final class Inference {
      * {@link OnDamage#SKIP}, its row has no prediction, and an additional column {@code error} gives the reason.
      */
     public Inference onDamage(OnDamage policy) {
-        return new Inference(session, model, layout, target, withProbabilities, policy);
+        return new Inference(session, model, layout, target, withProbabilities, policy, byPosition);
     }
+
+    /**
+     * Returns a copy that takes all columns of a table or record in their order if the model's features have no names, as
+     * after a training on an array. By default, the columns must be called {@code x0}, {@code x1} and so on.
+     */
+    public Inference byPosition() {
+        return new Inference(session, model, layout, target, withProbabilities, onDamage, true);
+    }
+
 
     /**
      * Returns the rows of a table in their original order, with an additional {@code prediction} column that contains a
@@ -138,8 +147,8 @@ public final class Inference {
      * query immediately, but computes the predictions lazily.
      *
      * <p>Values are converted to the model's feature types, so a string that contains a plain number is accepted for a
-     * numeric feature. If the model expects {@code x0}, {@code x1} and so on and the table has no such columns, all
-     * columns are used in order, with a warning.
+     * numeric feature. A model without feature names needs columns called {@code x0}, {@code x1} and so on, unless you call
+     * {@link #byPosition}.
      *
      * @param table the raw rows, to which the model applies its own preprocessing steps
      * @throws LearnException if the table lacks a feature of the model
@@ -147,7 +156,7 @@ public final class Inference {
      */
     public Table predict(Table table) {
         Query query = TableAccess.INSTANCE.query(table.tasks());
-        Task<FeatureColumns> features = Task.literal(FeatureColumns.of(query.columns(), layout));
+        Task<FeatureColumns> features = Task.literal(FeatureColumns.of(query.columns(), layout, byPosition));
         Task<PredictionColumns> columns = Task.literal(columnsAfter(query.columns()));
         return table(
                 query.columns(),
@@ -168,7 +177,7 @@ public final class Inference {
      * @throws LearnException if the record class lacks a feature of the model
      */
     public <R extends Record> Bag<Predicted<R>> predict(Bag<R> bag, Class<R> type) {
-        Task<FeatureColumns> features = Task.literal(FeatureColumns.of(TypeInference.columns(type, List.of()), layout));
+        Task<FeatureColumns> features = Task.literal(FeatureColumns.of(TypeInference.columns(type, List.of()), layout, byPosition));
         return Bags.in(session)
                 .fromPartitions(bag.partitions().stream()
                         .map(records -> Task.combine(TablePredictions::<R>ofRecords, model, features, records))

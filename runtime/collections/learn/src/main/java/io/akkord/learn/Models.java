@@ -1,5 +1,6 @@
 package io.akkord.learn;
 
+import io.akkord.learn.internal.convert.ModelParts;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.learn.data.LearnException;
@@ -151,6 +152,16 @@ public final class Models {
         throw new LearnException(
                 "only the classes of trees and of ONNX models can be renamed; this model has those of its training");
     }
+
+    /**
+     * Returns a copy of a model that predicts rows with categories which it has not seen in training, instead of refusing
+     * them. One-hot encoding gives such a value all zeros, like scikit-learn's {@code handle_unknown="ignore"}, and boosting
+     * treats it as missing. The choice is saved with the model. An ONNX model follows the rule in its file.
+     */
+    public static Model allowingUnknownCategories(Model model) {
+        return ModelParts.allowingUnknownCategories(model);
+    }
+
 
     /**
      * Returns a task that runs {@link #load} on a worker. The result is checkpointed, so a graph keeps using the same

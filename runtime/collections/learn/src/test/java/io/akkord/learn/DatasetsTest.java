@@ -189,17 +189,16 @@ class DatasetsTest {
     }
 
     @Test
-    void aNamedDatasetWarnsIfItsArrayFilesHaveChanged() {
+void aNamedDatasetIsRefusedIfItsArrayFilesHaveChanged() {
         ChunkedArrays arrays = ChunkedArrays.in(session);
         arrays.writeZarr(Create.ones(4, 2), folder.toString());
-        Runnable create =
-                () -> datasets.named("rows").of(arrays.zarr(folder.toString())).unlabelled();
+        Runnable create = () -> datasets.named("rows").of(arrays.zarr(folder.toString())).unlabelled();
         create.run();
-        assertThat(Warnings.during(create::run)).isEmpty();
+        create.run();
 
         arrays.overwrite().writeZarr(Create.ones(4, 2).plus(1), folder.toString());
 
-        assertThat(Warnings.during(create::run)).contains("have changed");
+        assertThatThrownBy(create::run).isInstanceOf(LearnException.class).hasMessageContaining("have changed, such as " + folder);
     }
 
     @Test

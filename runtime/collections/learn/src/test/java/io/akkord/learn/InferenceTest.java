@@ -1,5 +1,7 @@
 package io.akkord.learn;
 
+import io.akkord.learn.evaluate.Evaluation;
+import io.akkord.learn.data.Dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -88,7 +90,7 @@ class InferenceTest {
     void featuresWithoutNamesAreTheColumnsInTheirOrderIfThereAreNoOthers() {
         Inference unnamed = Inference.of(session, Weighing.number(Layout.ofShape(2)));
 
-        assertThat(unnamed.predict(tables.sql("select 10 as q, 1 as p")).rows())
+        assertThat(unnamed.byPosition().predict(tables.sql("select 10 as q, 1 as p")).rows())
                 .hasToString("[{q=10, p=1, prediction=12.0}]");
         assertThat(unnamed.predict(tables.sql("select 10 as x1, 1 as x0")).rows())
                 .hasToString("[{x1=10, x0=1, prediction=21.0}]");
@@ -134,14 +136,13 @@ class InferenceTest {
     }
 
     @Test
-    void columnsThatAreTakenByPositionAreReportedWithTheirOrder() {
+void columnsAreNotTakenByPositionUnasked() {
         Model model = Weighing.number(Layout.ofShape(2));
-        Inference unnamed = Inference.of(session, model);
+        Table table = tables.sql("select 10 as q, 1 as p, 5 as y");
+        Dataset test = Datasets.in(session).of(table).number("y");
 
-        assertThat(Warnings.during(() -> unnamed.predict(tables.sql("select 10 as q, 1 as p"))))
-                .contains("by position: q, p");
-        assertThat(Warnings.during(() -> FeatureMatch.of(model, A_AND_B))).contains("by position: a, b");
-        assertThat(Warnings.during(() -> unnamed.predict(tables.sql("select 10 as x1, 1 as x0"))))
-                .isEmpty();
+        assertThatThrownBy(() -> Inference.of(session, model).predict(table.select("q", "p")))
+                .hasMessageContainingAll("order of the columns q, p", "byPosition");
+        assertThatThrownBy(() -> session.compute(Evaluation.of(model, test))).hasMessageContaining("order of the columns q, p");
     }
 }

@@ -65,7 +65,7 @@ class MatchingTest {
     /** Predicts the position of the category, from 1, and 0 for an unseen one. */
     private static Model coding(String... sorted) {
         Layout raw = Layout.of(List.of(), List.of("code"));
-        Transform step = new Indicators(raw, List.of(Feature.of(raw, "code")), List.of(List.of(sorted)));
+        Transform step = new Indicators(raw, List.of(Feature.of(raw, "code")), List.of(List.of(sorted)), false);
         return PrepareAccess.INSTANCE.preparedModelOf(raw, step, Weighing.number(step.layout()));
     }
 

@@ -201,7 +201,7 @@ class ModelsTest {
             String[] words = line.split(" ");
             List<List<String>> texts =
                     words[0].startsWith("pandas") ? List.of(List.of("city 3", "city 38", "Rome")) : List.of();
-            Model loaded = Models.load(work.resolve(words[0]).toString());
+            Model loaded = Models.allowingUnknownCategories(Models.load(work.resolve(words[0]).toString()));
             Predictions ours = Models.load(Models.save(
                             loaded, work.resolve(words[0] + ".saved").toString()))
                     .predict(new Rows(3, 2, rows.numbers(), texts));
@@ -215,12 +215,9 @@ class ModelsTest {
                             within(1e-12));
         }
         assertThat(lines).hasSize(22);
-        assertThat(Warnings.during(
-                        () -> Models.load(work.resolve("doubtful.txt").toString())))
-                .contains("if feature 0 was an ordered category");
-        assertThat(Warnings.during(() -> Models.load(work.resolve("empty.txt").toString())))
-                .contains("which NULL matches too");
-        assertRefused(work.resolve("empty-and-missing.txt").toString(), "treats missing values separately");
+        assertRefused(work.resolve("doubtful.txt").toString(), "or to feature 0 if that was an ordered category");
+assertRefused(work.resolve("empty.txt").toString(), "cannot be told from NULL");
+assertRefused(work.resolve("empty-and-missing.txt").toString(), "cannot be told from NULL");
         assertRefused(work.resolve("ambiguous.txt").toString(), "does not show to which features");
         assertRefused(work.resolve("digits.txt").toString(), "does not show to which features");
         assertRefused(work.resolve("linear.txt").toString(), "has linear leaves");

@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** The service through which the codec reads and hashes the values of earlier releases. */
 public final class EarlierValues implements OldValues {
 
-    /** These saves replaced existing data, which today's refuse unless they are told to, or could write without staging. */
-    private static final Map<String, String> REPLACING = Map.of(
+    /**
+     * These saves replaced existing data, which today's refuse unless they are told to, or could write without staging. These
+     * steps accepted unknown categories.
+     */
+    private static final Map<String, String> STORED_MEANINGS = Map.of(
             "io.akkord.array.store.Stack#writePart",
             "writeReplacement",
             "io.akkord.array.store.StagedZarr#begin",
@@ -29,8 +32,9 @@ public final class EarlierValues implements OldValues {
             "replaceRaster",
             "io.akkord.image.TiffParts#write",
             "writeReplacement",
-            "io.akkord.image.TiffParts#join",
-            "joinReplacement");
+            "io.akkord.image.TiffParts#join", "joinReplacement",
+"io.akkord.learn.prepare.fitted.Indicators#of", "ofAny",
+"io.akkord.learn.prepare.fitted.CategoryCodes#of", "ofAny");
 
     @Override
     public Optional<Object> read(String className, int shape, Supplier<@Nullable Object> next, Records records) {
@@ -105,7 +109,7 @@ case "bag" -> BagRecords.CHANGES;
 
     @Override
     public OperationSpec withStoredMeaning(OperationSpec operation) {
-        String method = REPLACING.get(operation.className() + "#" + operation.methodName());
+        String method = STORED_MEANINGS.get(operation.className() + "#" + operation.methodName());
         return method == null ? operation : operation.withMethodName(method);
     }
 
@@ -117,7 +121,8 @@ case "bag" -> BagRecords.CHANGES;
                 .orElse("")) {
             case "io.akkord.table.source.ConfiguredSource" -> TableCalls.asListed(task);
             case "io.akkord.table.source.sql.FileReferences" -> TableCalls.asResolved(task);
-            default -> task;
+            case "io.akkord.learn.tree.internal.rows.Footprint" -> LearnRecords.asSharding(task);
+default -> task;
         };
     }
 }

@@ -44,7 +44,7 @@ final class TableCalls {
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // The operation fixes the types of its arguments.
-    private static <T> T argument(Task<?> call, int position) {
+    static <T> T argument(Task<?> call, int position) {
         return (T) call.inputs().get(position).literalValue().orElseThrow();
     }
 }

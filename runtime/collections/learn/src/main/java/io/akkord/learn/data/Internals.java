@@ -54,20 +54,15 @@ final class Internals implements DataAccess {
         return Needs.constant(target, value);
     }
 
-    @Override
-    public Optional<SplitKey> splitKey(Dataset dataset) {
+    @Override public boolean isPart(Dataset dataset) { return dataset.isPart(); }
+
+@Override public Optional<SplitKey> splitKey(Dataset dataset) {
         return dataset.splitKey();
     }
 
-    @Override
-    public Examples transformed(Dataset dataset, Examples examples) {
-        return dataset.transformed(examples);
-    }
 
-    @Override
-    public Examples transformedSparsely(Dataset dataset, Examples examples) {
-        return dataset.transformedSparsely(examples);
-    }
+
+
 
     @Override
     public void markAsAboutOneRow(LearnException refusal) {

@@ -40,4 +40,12 @@ public interface Transform {
     default Optional<ImagePreprocessing> imagePreprocessing() {
         return Optional.empty();
     }
+
+    /**
+     * Returns a step that accepts categories which it has not seen in training, where this one refuses them. The default
+     * implementation returns this step.
+     */
+    default Transform allowingUnknownCategories() {
+        return this;
+    }
 }

@@ -1,5 +1,7 @@
 package io.akkord.learn.evaluate;
 
+import io.akkord.learn.data.internal.DataAccess;
+import io.akkord.learn.internal.convert.ModelParts;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
@@ -21,16 +23,21 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** For workers: holds what a model predicts against the labels of rows with this layout and target. */
+/**
+ * For workers: holds what a model predicts against the labels of rows with this layout and target.
+ *
+ * @param refusesUnknown whether the model's rule for unknown categories holds. In a fold, a rare one is unknown by chance.
+ * @param refusesPositions whether named columns are refused for a model that cannot check their order
+ */
 @WorkerCallable
-record Judge(Layout layout, Target target) {
+record Judge(Layout layout, Target target, boolean refusesUnknown, boolean refusesPositions) {
     public static Judge of(Dataset test) {
         if (test.target().kind() == Target.Kind.NONE) {
             throw new LearnException("an evaluation needs labels, but the data has none; create the dataset with"
                     + " classes(...) or number(...)");
         }
         ConfusionMatrix.requireRoom(test.target().classes());
-        return new Judge(test.layout(), test.target());
+        return new Judge(test.layout(), test.target(), !DataAccess.INSTANCE.isPart(test), true);
     }
 
     /** For workers. */
@@ -40,10 +47,15 @@ record Judge(Layout layout, Target target) {
 
     Outcome predict(Model model, Examples examples) {
         FeatureMatch match = match(model);
-        try (ModelFunction function = model.function()) {
+        try (ModelFunction function = function(model)) {
             return predict(match, function, examples);
         }
     }
+
+    ModelFunction function(Model model) {
+        return (refusesUnknown ? model : ModelParts.allowingUnknownCategories(model)).function();
+    }
+
 
     Outcome predict(FeatureMatch match, ModelFunction function, Examples examples) {
         Rows rows = match.apply(examples.rows());
@@ -57,7 +69,7 @@ record Judge(Layout layout, Target target) {
 
     /** Refuses a model whose features or labels the rows do not have. */
     FeatureMatch match(Model model) {
-        FeatureMatch match = FeatureMatch.of(model, layout);
+        FeatureMatch match = FeatureMatch.of(model, layout, !refusesPositions);
         Optional<ImagePreprocessing> images = model.imagePreprocessing();
         boolean pads = images.flatMap(ImagePreprocessing::letterbox).isPresent();
         if (pads || images.filter(input -> input.shorterSide() > 0).isPresent()) {

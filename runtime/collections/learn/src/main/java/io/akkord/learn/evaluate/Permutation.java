@@ -33,7 +33,7 @@ record Permutation(int feature, int repeats, long seed) {
 
     private <T> List<T> each(Judge judge, Model model, Examples pile, Function<Outcome, T> summary) {
         FeatureMatch match = judge.match(model);
-        try (ModelFunction function = model.function()) {
+        try (ModelFunction function = judge.function(model)) {
             return IntStream.range(0, repeats)
                     .mapToObj(repeat -> shuffled(pile.rows(), new Shuffle(pile.count(), StableHash.draw(seed, repeat))))
                     .map(rows -> summary.apply(judge.predict(match, function, pile.with(rows))))

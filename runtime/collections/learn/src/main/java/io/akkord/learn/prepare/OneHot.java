@@ -13,7 +13,8 @@ import java.util.Set;
  * Encodes categorical columns as indicator features with names such as {@code city=Bonn}. Create this step with
  * {@link Prepare#oneHot}.
  *
- * <p>A missing value is a category of its own. A category that did not occur during training is encoded as all zeros.
+ * <p>A missing value is a category of its own. A category that did not occur during training is an error, or all zeros
+ * after {@code Models.allowingUnknownCategories}.
  *
  * @param columns the columns to encode
  * @param mostCategories the maximum number of categories per column, above which fitting fails

@@ -1,5 +1,6 @@
 package io.akkord.learn.svm;
 
+import io.akkord.learn.data.LearnException;
 import io.akkord.api.Task;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
@@ -27,7 +28,7 @@ import java.util.stream.IntStream;
  * {@code SVR}.
  *
  * <p>Features must have no missing values and should have similar scales. A row's sample weight multiplies its cost.
- * Data larger than one shard is fitted as a cascade, which fits each shard and then refits the combined support
+ * On request, large data is fitted as a cascade, which fits each shard and then refits the combined support
  * vectors.
  *
  * <pre>{@code
@@ -38,10 +39,11 @@ import java.util.stream.IntStream;
  * @param hasProbabilities whether class probabilities are calibrated
  * @param shardRows the shard size that {@link #withShardRows} sets
  * @param seed the random seed for shards and calibration folds
+ * @param allowsCascade whether data that is too large for one task is fitted as a cascade instead of being refused
  */
-public record Svm(Solver solver, boolean hasProbabilities, Optional<Integer> shardRows, long seed) implements Learner {
+public record Svm(Solver solver, boolean hasProbabilities, Optional<Integer> shardRows, long seed, boolean allowsCascade) implements Learner {
 
-    private static final System.Logger LOG = System.getLogger(Svm.class.getName());
+
     private static final String NAME = "an SVM";
 
     private static final int CASCADE_SHARD_ROWS = 20_000;
@@ -61,7 +63,7 @@ public record Svm(Solver solver, boolean hasProbabilities, Optional<Integer> sha
      * Creates a learner with the radial basis function kernel {@code exp(-gamma |x - y|^2)}.
      *
      * <p>By default, the cost is 1, gamma is derived from the training data, and the model provides no probabilities.
-     * Above 250,000 rows or 128 MiB, training logs a warning and approximates the optimum with a cascade.
+     * Above 250,000 rows or 128 MiB, training needs {@link #withCascade}.
      *
      * @see LinearSvm
      */
@@ -75,7 +77,7 @@ public record Svm(Solver solver, boolean hasProbabilities, Optional<Integer> sha
     }
 
     private static Svm of(Solver solver) {
-        return new Svm(solver, false, Optional.empty(), 0);
+        return new Svm(solver, false, Optional.empty(), 0, false);
     }
 
     /** Returns a copy with the given penalty for margin violations ({@code C} in scikit-learn). The default is 1. */
@@ -112,7 +114,7 @@ public record Svm(Solver solver, boolean hasProbabilities, Optional<Integer> sha
      * AUC. With this option, {@link #fit} rejects a regression dataset.
      */
     public Svm withProbabilities() {
-        return new Svm(solver, true, shardRows, seed);
+        return new Svm(solver, true, shardRows, seed, allowsCascade);
     }
 
     /**
@@ -122,8 +124,17 @@ public record Svm(Solver solver, boolean hasProbabilities, Optional<Integer> sha
      * <p>By default, a single shard holds up to 250,000 rows and 128 MiB.
      */
     public Svm withShardRows(int rows) {
-        return new Svm(solver, hasProbabilities, Optional.of(rows), seed);
+        return new Svm(solver, hasProbabilities, Optional.of(rows), seed, allowsCascade);
     }
+
+    /**
+     * Returns a copy that approximates the optimum with a cascade if the data exceeds 250,000 rows or 128 MiB. By default,
+     * such data is refused.
+     */
+    public Svm withCascade() {
+        return new Svm(solver, hasProbabilities, shardRows, seed, true);
+    }
+
 
     /**
      * Same as {@link #withShardRows}. Code that is stored with graphs links to this name.
@@ -136,13 +147,13 @@ public record Svm(Solver solver, boolean hasProbabilities, Optional<Integer> sha
 
     /** Returns a copy with the given seed for shards and calibration folds. The default is 0. */
     public Svm withSeed(long value) {
-        return new Svm(solver, hasProbabilities, shardRows, value);
+        return new Svm(solver, hasProbabilities, shardRows, value, allowsCascade);
     }
 
     /** Returns a copy with other solver settings. */
     @WorkerCallable
     Svm with(Solver other) {
-        return new Svm(other, hasProbabilities, shardRows, seed);
+        return new Svm(other, hasProbabilities, shardRows, seed, allowsCascade);
     }
 
     @Override
@@ -154,12 +165,8 @@ public record Svm(Solver solver, boolean hasProbabilities, Optional<Integer> sha
         Task<Solver> scaled = solver.gamma().isPresent()
                 ? Task.literal(solver)
                 : Task.combine(Solver::scaledTo, Task.literal(solver), Moments.ofAll(data));
-        if (isTooLargeForOneTask(data)) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    data.count() + " rows of " + (data.bytes() >> 20)
-                            + " MiB are too much for one task, so the SVM is fitted as a cascade of "
-                            + shards(data) + " shards, which approximates the optimum");
+        if (isTooLargeForOneTask(data) && !allowsCascade && shardRows.isEmpty()) {
+throw new LearnException(data.count() + " rows of " + (data.bytes() >> 20) + " MiB are too much for an exact SVM; use a sample, LinearSvm or Boosting, or call withCascade to approximate the optimum");
         }
         return model(data, cascade(scaled, data), () -> margins(scaled, data));
     }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * earlier trees, or one tree per class if there are more than two classes.
  *
  * <p>Rows may be sparse and have sample weights and missing values. String features are treated as categories. Every
- * tree uses all rows as long as the binned data fits into a worker's memory. Training is checkpointed after each group
+ * tree uses all rows, whose binned form must fit into a worker's memory unless you call {@link #withShardBytes}. Training is checkpointed after each group
  * of rounds. Workers need OpenMP, but prediction needs no native library.
  *
  * <pre>{@code
@@ -154,7 +154,7 @@ public record Boosting(
      * Returns a copy that divides datasets above the given {@linkplain Dataset#bytes() size} into random shards. Each
      * tree then uses only one shard, which may reduce accuracy.
      *
-     * <p>By default, only data that exceeds a worker's working memory is divided.
+     * <p>There are more shards if a worker's working memory calls for them. By default, such data is refused.
      */
     public Boosting withShardBytes(long bytes) {
         return new Boosting(rounds, rate, growth, stretch, Optional.of(bytes), seed, options);

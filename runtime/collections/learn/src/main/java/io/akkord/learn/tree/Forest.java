@@ -21,7 +21,7 @@ import java.util.Optional;
  * choosing from a random subset of the features at each split.
  *
  * <p>Rows may be sparse and have sample weights and missing values. String features are one-hot encoded automatically.
- * Every tree samples from all rows as long as they fit into a worker's memory. Each task grows 10 to 25 trees and
+ * Every tree samples from all rows, which must fit into a worker's memory unless you call {@link #withShardBytes}. Each task grows 10 to 25 trees and
  * checkpoints them.
  *
  * <pre>{@code
@@ -116,7 +116,7 @@ public record Forest(int trees, Growth growth, Optional<Long> shardBytes, long s
      * Returns a copy that divides datasets above the given {@linkplain Dataset#bytes() size} into random shards. Each
      * tree then uses only one shard, which may reduce accuracy.
      *
-     * <p>By default, only data that exceeds a worker's working memory is divided.
+     * <p>There are more shards if a worker's working memory calls for them. By default, such data is refused.
      */
     public Forest withShardBytes(long bytes) {
         return new Forest(trees, growth, Optional.of(bytes), seed, leaves);

@@ -1,5 +1,8 @@
 package io.akkord.learn.linear;
 
+import io.akkord.learn.prepare.Prepare;
+import io.akkord.learn.linear.internal.SquaredError;
+import io.akkord.learn.linear.internal.LinearTraining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -63,6 +66,20 @@ class LinearTest {
 
         assertThat(model.coefficients()).containsExactly(new double[] {3, 0, 3, 1}, within(1e-12));
     }
+
+    @Test
+    void aFeatureThatIsConstantButForRoundingGetsNoWeight() {
+        Rows rows = columns(x -> new double[] {x[0], x[1] * 0.19 / x[1]});
+        assertThat(IntStream.range(0, rows.count()).mapToDouble(row -> rows.at(row, 1)).distinct()).hasSizeGreaterThan(1);
+        Dataset data = Made.numbers(session, rows, 3, x -> x[0] + Math.sin(1e3 * x[0]) / 100);
+        LinearTraining passes = new LinearTraining("regression", "", 0, 1e-11, 100);
+        Rows later = Rows.of(new double[] {0.5, 0.2});
+
+        assertThat(fit(LinearRegression.ordinary(), data).coefficients()[1]).isZero();
+        assertThat(session.compute(passes.fit(data, List.of(SquaredError.of(data, 0)), 1 << 20)).coefficients()[1]).isZero();
+        assertThat(session.compute(Prepare.scale().fit(data)).apply(later).at(0, 1)).isCloseTo(0.01, within(1e-12));
+    }
+
 
     @Test
     void columnsThatAreNearlyEqualAreToldApart() {

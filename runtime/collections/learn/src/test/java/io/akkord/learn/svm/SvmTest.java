@@ -287,4 +287,12 @@ class SvmTest {
                             session.compute(learner.fit(mixed)).predict(others).values());
         }
     }
+
+    @Test
+    void rowsThatAreTooManyForAnExactSolutionAreRefusedUnlessACascadeIsAskedFor() {
+        Dataset data = Made.numbers(session, Made.rows(250_001, 1, 1), 1, row -> row[0]);
+
+        assertThatThrownBy(() -> Svm.rbf().fit(data)).hasMessageContaining("withCascade");
+        assertThat(Svm.rbf().withCascade().fit(data)).isNotNull();
+    }
 }

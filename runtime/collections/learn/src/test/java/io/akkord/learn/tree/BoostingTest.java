@@ -84,7 +84,7 @@ class BoostingTest {
 
             assertThat(session.compute(Evaluation.of(model, split.test())).accuracy())
                     .isGreaterThan(0.96);
-            Predictions unknown = model.predict(new Rows(2, 0, new double[0], List.of(List.of("unseen", ""))));
+            Predictions unknown = Models.allowingUnknownCategories(model).predict(new Rows(2, 0, new double[0], List.of(List.of("unseen", ""))));
             assertThat(unknown.probabilities()[0]).isBetween(0.0, 1.0).isEqualTo(unknown.probabilities()[2]);
         }
     }
@@ -320,7 +320,7 @@ class BoostingTest {
     }
 
     @Test
-    void longCodesOfAnyTypeAreRefusedOnlyIfTheyCollide() {
+    void longCodesOfAnyTypeAreRefused() {
         for (String type : List.of("UBIGINT", "HUGEINT", "DECIMAL(20, 0)")) {
             Dataset data = select(
                             "i, (1234567890123456000 + i % 3)::" + type
@@ -331,12 +331,7 @@ class BoostingTest {
 
             assertThatThrownBy(() -> session.compute(Prepare.oneHot("near").fit(data)))
                     .hasMessageContaining("cannot keep apart");
-            assertThat(Warnings.during(() -> assertThat(
-                                    session.compute(Prepare.oneHot("far").fit(data))
-                                            .layout()
-                                            .width())
-                            .isEqualTo(4)))
-                    .contains("cast the column to VARCHAR");
+            assertThatThrownBy(() -> session.compute(Prepare.oneHot("far").fit(data))).hasMessageContaining("cast the column to VARCHAR");
         }
     }
 

@@ -37,9 +37,11 @@ public interface DataAccess {
 
     Optional<SplitKey> splitKey(Dataset dataset);
 
-    Examples transformed(Dataset dataset, Examples examples);
+boolean isPart(Dataset dataset);
 
-    Examples transformedSparsely(Dataset dataset, Examples examples);
+    
+
+    
 
     void markAsAboutOneRow(LearnException refusal);
 

@@ -1,5 +1,6 @@
 package io.akkord.learn.internal.convert;
 
+import io.akkord.api.internal.Recorded;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
@@ -50,7 +51,7 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
     }
 
     /** Those that a model asks for, by their names; if it knows none, and there are just as many, in their order. */
-    public static FeatureColumns of(List<Column> all, Layout wanted) {
+    public static FeatureColumns of(List<Column> all, Layout wanted, boolean allowsPositions) {
         List<String> names = Names.of(all);
         boolean byOrder = wanted.names().isEmpty() && Names.indexOf(wanted.name(0), names) < 0 && wanted.width() > 0;
         if (byOrder && all.size() != wanted.width()) {
@@ -66,8 +67,8 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
             requireNumber(all.get(numbers.get(i)), wanted.timeType(wanted.name(i)));
         }
         texts.stream().map(all::get).forEach(FeatureColumns::requireText);
-        if (byOrder) {
-            FeatureMatch.warnOfPositions(names);
+        // A workflow whose history has such a prediction goes on with it.
+if (byOrder && !allowsPositions && Recorded.mayAdd("the refusal of features by position")) { FeatureMatch.refusePositions(names, ". If they are in its order, use Inference.byPosition or --by-position");
         }
         return new FeatureColumns(all, numbers, texts);
     }

@@ -45,12 +45,11 @@ public final class FeatureMatch {
     }
 
     /** Matches the rows of a dataset, and refuses them if a feature is missing or has another unit. */
-    public static FeatureMatch of(Model model, Layout given) {
+    public static FeatureMatch of(Model model, Layout given, boolean allowsPositions) {
         FeatureMatch match = new FeatureMatch(model, given, Set.of());
-        if (isUnnamed(model.layout())
-                && !isUnnamed(given)
+        if (!allowsPositions && isUnnamed(model.layout()) && !isUnnamed(given)
                 && Names.indexOf(model.layout().name(0), features(given)) < 0) {
-            warnOfPositions(features(given));
+            refusePositions(features(given), "");
         }
         if (!given.names().isEmpty()) {
             IntStream.range(0, match.sources.length)
@@ -60,14 +59,11 @@ public final class FeatureMatch {
         return match;
     }
 
-    static void warnOfPositions(List<String> columns) {
+static void refusePositions(List<String> columns, String otherRemedy) {
         if (columns.size() > 1) {
-            System.getLogger(FeatureMatch.class.getName())
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "the features of the model have no names, so it takes the columns by position: "
-                                    + UnicodeText.truncate(String.join(", ", columns), 200)
-                                    + ". Its predictions are wrong if it was trained on another order; name the columns x0, x1 and so on to state the order");
+            throw new LearnException("the features of the model have no names, so it cannot check the order of the columns "
+                    + UnicodeText.truncate(String.join(", ", columns), 200)
+                    + "; name them x0, x1 and so on, or give the model the names of its features" + otherRemedy);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.learn.linear.internal;
 
+import java.util.stream.IntStream;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.internal.matrix.DesignMatrix;
 import io.akkord.learn.internal.matrix.VectorMath;
@@ -27,7 +28,7 @@ public record LinearObjective(
         double weight = features.weights()[0];
         double penalty = strength / weight;
         double[] origins = DesignMatrix.origins(features);
-        double[] scales = DoubleStream.of(features.squares())
+        double[] scales = IntStream.range(0, origins.length).mapToDouble(features::variation)
                 .map(square -> Math.sqrt(square / weight + VARIANCE_PER_PENALTY * penalty))
                 .toArray();
         if (!DoubleStream.of(scales).allMatch(Double::isFinite) || !Double.isFinite(loss.unit())) {

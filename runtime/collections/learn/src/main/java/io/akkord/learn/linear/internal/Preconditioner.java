@@ -26,7 +26,7 @@ public record Preconditioner(int width, double[] means, double[] inverses) {
                 double scale = objective.scales()[at - first];
                 double spread = (sums[2 * size + at] - means[at] * sums[size + at]) / objective.weight();
                 double curvature = Math.max(spread + objective.penalty(), LEAST_CURVATURE * scale * scale);
-                inverses[at] = curvature < Double.MIN_NORMAL ? 0 : 1 / curvature;
+                inverses[at] = scale == 0 || curvature < Double.MIN_NORMAL ? 0 : 1 / curvature;
             }
         }
         return new Preconditioner(width, means, inverses);

@@ -27,8 +27,8 @@ public final class LightGbmFile {
                     "LightGBM's text does not name its classes, so they count from 0 in the sorted order of the labels; Models.withClasses or --classes names them");
         }
 
-        Optional<CategoryCodes> step = PandasCategories.step(text, form.layout(), trees);
-        if (step.isEmpty()) {
+        Optional<CategoryCodes> step = PandasCategories.step(text, form.layout());
+if (step.isEmpty()) {
             return new TreeModel(
                     form.layout(), form.target(), form.isForest(), trees, form.objective(), 1, Optional.empty());
         }

@@ -1,5 +1,6 @@
 package io.akkord.learn.linear.internal.solve;
 
+import io.akkord.learn.prepare.internal.fitted.Moments;
 import io.akkord.array.internal.dense.Dense;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.internal.fitting.Interrupts;
@@ -111,7 +112,7 @@ public record Triangle(double weight, double[] means, double[] factor) {
         for (int row = 0; row <= column; row++) {
             length = StrictMath.hypot(length, square[row * means.length + column]);
         }
-        return length == 0 ? Double.POSITIVE_INFINITY : length;
+        return Moments.isRounding(length, means[column], weight) ? Double.POSITIVE_INFINITY : length;
     }
 
     private static double[] shortestSolution(double[] matrix, double[] right) {

@@ -60,32 +60,36 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
         return new Categories(features, most, all);
     }
 
-    /** Refuses features whose values were merged, warns of those whose values are too rare to learn from, and reports those with rounded values. */
-    void check(Dataset data, Consumer<String> onRounded) {
+/** Refuses features whose values were merged, and warns of those whose values are too rare to learn from. */
+    void check(Dataset data) {
         long rows = data.count();
         List<String> merged = data.mergedColumns().orElse(List.of());
         for (int i = 0; i < features.size(); i++) {
-            String name = "\"" + features.get(i).name() + "\"";
             if (merged.contains(features.get(i).name())) {
-                throw new LearnException(
-                        name
-                                + " has integers of 16 or more digits that a dataset cannot keep apart as categories; cast the column to VARCHAR");
+                throw rounded(features.get(i));
             }
-            List<String> own = values.get(i);
-            if (own.size() > Math.max(50, rows / 2)) {
-                warn(name + " has " + own.size() + " categories in " + rows
+            if (values.get(i).size() > Math.max(50, rows / 2)) {
+                System.getLogger(Categories.class.getName()).log(System.Logger.Level.WARNING,
+                        "\"" + features.get(i).name() + "\" has " + values.get(i).size() + " categories in " + rows
                         + " rows; leave it out if it is an identifier, or use Prepare.words for free text");
-            }
-            if (!features.get(i).isText()
-                    && own.stream()
-                            .anyMatch(value -> !value.isEmpty() && Math.abs(Double.parseDouble(value)) >= 0x1p53)) {
-                onRounded.accept(name + " has numbers of 16 or more digits, so nearby values are rounded to one"
-                        + " category; cast the column to VARCHAR");
             }
         }
     }
 
-    static void warn(String message) {
-        System.getLogger(Categories.class.getName()).log(System.Logger.Level.WARNING, message);
+    /** Refuses numbers that stand for several integers, of which another may come up in a prediction. */
+    void requireUnrounded() {
+        for (int i = 0; i < features.size(); i++) {
+            if (!features.get(i).isText()
+                    && values.get(i).stream().anyMatch(value -> !value.isEmpty() && Math.abs(Double.parseDouble(value)) >= 0x1p53)) {
+                throw rounded(features.get(i));
+            }
+        }
     }
+
+    private static LearnException rounded(Feature feature) {
+        return new LearnException("\"" + feature.name()
+                + "\" has numbers of 16 or more digits that a dataset cannot keep apart as categories; cast the column to VARCHAR");
+    }
+
+
 }

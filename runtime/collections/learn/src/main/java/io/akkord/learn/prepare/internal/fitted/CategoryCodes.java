@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Replaces some features by the code of their category, behind the other numbers. An unknown category becomes a missing value.
+ * Replaces some features by the code of their category, behind the other numbers. An unknown category that is not refused
+ * becomes a missing value.
  *
  * @param indicators has the categories of each feature, sorted
  * @param codes for each feature, the code of each of these categories
@@ -26,8 +27,7 @@ public record CategoryCodes(Indicators indicators, List<int[]> codes) implements
                         input,
                         features,
                         categories.stream()
-                                .map(all -> all.stream().sorted().toList())
-                                .toList()),
+                                .map(all -> all.stream().sorted().toList()).toList(), true),
                 categories.stream()
                         .map(all -> IntStream.range(0, all.size())
                                 .boxed()
@@ -38,11 +38,20 @@ public record CategoryCodes(Indicators indicators, List<int[]> codes) implements
     }
 
     /** For workers. */
-    public static Transform of(Dataset data, Categories seen) {
-        seen.check(data, reason -> {
-            throw new LearnException(reason);
-        });
+public static Transform of(Dataset data, Categories seen) {
+        seen.requireUnrounded();
+        seen.check(data);
         return new CategoryCodes(data.layout(), seen.features(), seen.values());
+    }
+
+    /** For workers: the step of stored graphs, which accepts any value. */
+    public static Transform ofAny(Dataset data, Categories seen) {
+        return of(data, seen).allowingUnknownCategories();
+    }
+
+    @Override
+    public CategoryCodes allowingUnknownCategories() {
+        return new CategoryCodes(indicators.allowingUnknownCategories(), codes);
     }
 
     public Layout input() {
@@ -65,7 +74,7 @@ public record CategoryCodes(Indicators indicators, List<int[]> codes) implements
 
     @Override
     public Rows applySparse(Rows rows) {
-        int[][] indices = indicators.indicesIn(rows);
+        int[][] indices = indicators.indicesIn(rows, true);
         return new Replacement(input(), features()).widened(rows, indices.length, (row, first, out) -> {
             for (int i = 0; i < indices.length; i++) {
                 out.add(first + i, indices[i][row] < 0 ? Double.NaN : codes.get(i)[indices[i][row]]);

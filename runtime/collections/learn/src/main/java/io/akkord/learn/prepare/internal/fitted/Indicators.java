@@ -1,5 +1,8 @@
 package io.akkord.learn.prepare.internal.fitted;
 
+import io.akkord.learn.data.internal.RowRefusals;
+import java.util.stream.Collectors;
+import io.akkord.api.internal.UnicodeText;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
@@ -17,13 +20,14 @@ import java.util.stream.Stream;
  * Has a number for each category of some features: 1 in the rows that are of it.
  *
  * @param categories of each feature, sorted
+ * @param refusesUnknown whether another value is an error; otherwise all its numbers are 0
  */
-public record Indicators(Layout input, List<Feature> features, List<List<String>> categories) implements Transform {
+public record Indicators(Layout input, List<Feature> features, List<List<String>> categories, boolean refusesUnknown) implements Transform {
 
-    /** A service may predict one row at a time, so each feature is reported only once. */
-    private static final Set<List<?>> REPORTED = ConcurrentHashMap.newKeySet();
 
-    private static final int MOST_REPORTED = 10_000;
+
+private static final String REFUSES_UNKNOWN = "refuses-unknown";
+    private static final int MOST_SHOWN = 10;
 
     public Indicators {
         features = List.copyOf(features);
@@ -35,9 +39,21 @@ public record Indicators(Layout input, List<Feature> features, List<List<String>
     }
 
     /** For workers. */
-    public static Transform of(Dataset data, Categories seen) {
-        seen.check(data, Categories::warn);
-        return new Indicators(data.layout(), seen.features(), seen.values());
+public static Transform of(Dataset data, Categories seen) {
+        seen.requireUnrounded();
+        seen.check(data);
+        return new Indicators(data.layout(), seen.features(), seen.values(), true);
+    }
+
+    /** For workers: the step of stored graphs, which accepts any value. */
+    public static Transform ofAny(Dataset data, Categories seen) {
+        seen.check(data);
+        return new Indicators(data.layout(), seen.features(), seen.values(), false);
+    }
+
+    @Override
+    public Indicators allowingUnknownCategories() {
+        return refusesUnknown ? new Indicators(input, features, categories, false) : this;
     }
 
     @Override
@@ -57,10 +73,7 @@ public record Indicators(Layout input, List<Feature> features, List<List<String>
     @Override
     public Rows applySparse(Rows rows) {
         int added = categories.stream().mapToInt(List::size).sum();
-        int[][] codes = indicesIn(rows);
-        IntStream.range(0, codes.length)
-                .filter(i -> IntStream.of(codes[i]).anyMatch(code -> code < 0))
-                .forEach(this::warnOfUnseen);
+        int[][] codes = indicesIn(rows, false);
         return new Replacement(input, features).widened(rows, added, (row, first, out) -> {
             for (int i = 0, offset = first;
                     i < codes.length;
@@ -72,17 +85,7 @@ public record Indicators(Layout input, List<Feature> features, List<List<String>
         });
     }
 
-    private void warnOfUnseen(int feature) {
-        String name = features.get(feature).name();
-        if (REPORTED.size() > MOST_REPORTED) {
-            REPORTED.clear();
-        }
-        if (REPORTED.add(List.of(name, categories.get(feature).hashCode()))) {
-            Categories.warn("\"" + name
-                    + "\" has values that were not among its categories in training, so all their indicators are 0;"
-                    + " if they should be known, correct their spelling and case");
-        }
-    }
+
 
     @Override
     public double storedPerRow(double given) {
@@ -90,15 +93,35 @@ public record Indicators(Layout input, List<Feature> features, List<List<String>
     }
 
     /** Returns for each feature and row the index of the category, or a negative number. */
-    int[][] indicesIn(Rows rows) {
-        return IntStream.range(0, features.size())
-                .mapToObj(i -> features.get(i).codesIn(rows, categories.get(i)))
-                .toArray(int[][]::new);
+int[][] indicesIn(Rows rows, boolean acceptsMissing) {
+        int[][] indices = new int[features.size()][];
+        for (int i = 0; i < indices.length; i++) {
+            Feature feature = features.get(i);
+            indices[i] = feature.codesIn(rows, categories.get(i));
+            for (int row = 0; refusesUnknown && row < rows.count(); row++) {
+                if (indices[i][row] < 0 && !(acceptsMissing && feature.in(rows, row).isEmpty())) {
+                    throw unknown(feature.name(), feature.in(rows, row), categories.get(i));
+                }
+            }
+        }
+        return indices;
+    }
+
+    private static LearnException unknown(String feature, String value, List<String> known) {
+        String some = known.stream().limit(MOST_SHOWN).map(Indicators::shown).collect(Collectors.joining(", "));
+        return RowRefusals.of("\"" + feature + "\" has the value " + shown(value) + ", which was not among its categories in training ("
+                + some + (known.size() > MOST_SHOWN ? " and more" : "")
+                + "); correct it, or accept such values with Models.allowingUnknownCategories or --allow-unknown");
+    }
+
+    private static String shown(String category) {
+        return category.isEmpty() ? "NULL" : "'" + UnicodeText.truncate(category, 40) + "'";
     }
 
     public void write(ModelWriter out) {
         out.setting("columns", features.stream().map(Feature::name).toList());
         out.setting("categories", categories);
+if (refusesUnknown) { out.setting(REFUSES_UNKNOWN, true); }
     }
 
     public static Indicators read(ModelReader in) {
@@ -108,7 +131,6 @@ public record Indicators(Layout input, List<Feature> features, List<List<String>
                         .map(name -> Feature.of(in.layout(), name))
                         .toList(),
                 Stream.of(in.setting("categories", String[][].class))
-                        .map(List::of)
-                        .toList());
+                        .map(List::of).toList(), in.has(REFUSES_UNKNOWN) && in.setting(REFUSES_UNKNOWN, Boolean.class));
     }
 }

@@ -83,8 +83,23 @@ public record Moments(double[] weights, double[] means, double[] squares) {
         squares[column] += square + before * distance * step;
     }
 
-    /** 1 for a feature that never changes, so that it can be divided by. */
+/** 1 for a constant feature, so that it can be divided by. */
     double deviation(int column) {
-        return squares[column] == 0 ? 1 : Math.sqrt(squares[column] / weights[column]);
+        return variation(column) == 0 ? 1 : Math.sqrt(squares[column] / weights[column]);
+    }
+
+    /** Returns the squares of a feature, or 0 if it is constant but for rounding. */
+    public double variation(int column) {
+        return isRounding(Math.sqrt(squares[column]), means[column], weights[column]) ? 0 : squares[column];
+    }
+
+    /**
+     * Tells whether values differ from their mean only by rounding. scikit-learn allows a deviation of one unit in the last
+     * place for each row. That would swallow real differences in millions of rows, so the count is bounded here.
+     *
+     * @param length the root of the weighted squared distances from the mean
+     */
+    public static boolean isRounding(double length, double mean, double weight) {
+        return length <= Math.clamp(weight, 2, 1024) * Math.ulp(1.0) * Math.abs(mean) * Math.sqrt(weight);
     }
 }

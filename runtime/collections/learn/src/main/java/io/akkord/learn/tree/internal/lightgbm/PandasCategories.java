@@ -21,15 +21,14 @@ import java.util.stream.Stream;
 /** LightGBM's Python package replaces the categories of a data frame by their codes, and lists them in the last line of its text. */
 public final class PandasCategories {
 
-    private static final System.Logger LOG = System.getLogger(PandasCategories.class.getName());
+
     private static final Pattern NUMBER = Pattern.compile("(?i)[-+]?[\\d.]+(e[-+]?\\d+)?|true|false|yes|no");
     private static final String LINE = "\npandas_categorical:";
 
     private PandasCategories() {}
 
     /** Returns the step that does the same, if the model was trained on such columns. Those with categories of text take texts. */
-    public static Optional<CategoryCodes> step(String text, Layout coded, List<Tree> trees) {
-        JsonNode lists = parse(text);
+    public static Optional<CategoryCodes> step(String text, Layout coded) { JsonNode lists = parse(text);
         if (lists.isEmpty()) {
             return Optional.empty();
         }
@@ -49,7 +48,7 @@ public final class PandasCategories {
         IntStream.range(0, columns.size())
                 .filter(i ->
                         values(lists.get(i)).anyMatch(value -> value.asText().isEmpty()))
-                .forEach(i -> checkEmptyCategory(columns.get(i), coded, trees));
+                .findFirst().ifPresent(i -> { throw new LearnException("\"" + columns.get(i) + "\" has the empty string as a category, which cannot be told from NULL here; rename that category in your data and in the line pandas_categorical of the model's file"); });
         Layout raw = Layout.of(
                 coded.numbers().stream().filter(name -> !texts.contains(name)).toList(), texts);
         return Optional.of(new CategoryCodes(
@@ -60,22 +59,7 @@ public final class PandasCategories {
                         .toList()));
     }
 
-    /** Rows hold NULL as the empty text, so they cannot serve a model that has learnt to tell the two apart. */
-    private static void checkEmptyCategory(String column, Layout coded, List<Tree> trees) {
-        int feature = coded.numbers().indexOf(column);
-        String cause = "\"" + column + "\" has the empty string as a category, which NULL matches too";
-        if (trees.stream()
-                .anyMatch(tree -> IntStream.range(0, tree.features().length)
-                        .anyMatch(split -> tree.features()[split] == feature
-                                && (tree.decisions()[split] & Tree.KNOWS_MISSING) != 0))) {
-            throw new LearnException(
-                    cause
-                            + ", but the model treats missing values separately; rename that category in your data and in the line pandas_categorical of the model's file");
-        }
-        LOG.log(
-                System.Logger.Level.WARNING,
-                cause + "; to predict NULL as LightGBM does, replace it with an unknown string");
-    }
+
 
     private static JsonNode parse(String text) {
         int at = text.lastIndexOf(LINE);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 final class PandasColumns {
 
-    private static final System.Logger LOG = System.getLogger(PandasColumns.class.getName());
+
 
     private static final Pattern CATEGORICAL = Pattern.compile("\n\\[categorical_(?:feature|column): ([\\d,]+)]");
     private static final Pattern VALUES = Pattern.compile("\nfeature_infos=(.*)");
@@ -46,7 +46,7 @@ final class PandasColumns {
                     "the LightGBM text does not show to which features its " + lists.size()
                             + " lists of pandas categories belong; train it with exactly the columns of the type category as its categorical features, and give ordered categories as numbers");
         }
-        warnOfDoubt(lists, ways.getFirst());
+        refuseDoubt(lists, ways.getFirst());
         return ways.getFirst();
     }
 
@@ -71,17 +71,14 @@ final class PandasColumns {
     }
 
     /** Categories that are numbers may also be the ordered ones of a numeric feature that has just their codes. */
-    private void warnOfDoubt(List<Listed> lists, List<Integer> features) {
+    private void refuseDoubt(List<Listed> lists, List<Integer> features) {
         for (int i = 0; i < lists.size(); i++) {
             int from = i == 0 ? 0 : features.get(i - 1) + 1;
             int to = i + 1 == lists.size() ? values.size() : features.get(i + 1);
             int other = values.subList(from, to).indexOf("[0:" + (lists.get(i).size - 1) + "]");
             if (!lists.get(i).hasWords && other >= 0 && from + other != features.get(i)) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "the LightGBM text has pandas categories that are taken for those of feature " + features.get(i)
-                                + ", counted from 0; if feature " + (from + other)
-                                + " was an ordered category, the predictions are wrong, so train with its values as numbers");
+                throw new LearnException("the LightGBM text has pandas categories that belong to feature " + features.get(i) + ", counted from 0, or to feature " + (from + other)
+ + " if that was an ordered category; delete the line pandas_categorical from the file, and give all categories as their codes");
             }
         }
     }

@@ -37,7 +37,7 @@ public record Footprint(long rows, double rowBytes, int sampleRows, double sampl
     /**
      * Returns the number of shards. It is recorded, so that it stays the same whichever worker continues the training.
      *
-     * @param shardBytes the learner's setting; without it, a worker's memory decides
+     * @param shardBytes the learner's setting; without it, the rows must fit into a worker's memory
      * @param parts how many trees or rounds there are, each of which sees one shard
      */
     public Task<Integer> shards(Dataset data, Optional<Long> shardBytes, int parts, String partsName) {
@@ -45,30 +45,43 @@ public record Footprint(long rows, double rowBytes, int sampleRows, double sampl
                 .map(bytes -> (int) Math.min(data.count(), DatasetShards.needed(data.bytes(), bytes)))
                 .orElse(1);
         shardBytes.ifPresent(bytes -> DatasetShards.requireParts(asked, bytes, parts, partsName));
-        return asked == 1 && bytes(1) <= SMALL_BYTES
-                ? Task.literal(1)
-                : Task.call(Footprint::chooseShards, this, asked, parts, partsName)
-                        .impure();
+        if (asked == 1 && bytes(1) <= SMALL_BYTES) { return Task.literal(1); }
+return Task.call(shardBytes.isPresent() ? Footprint::chooseShards : Footprint::requireOneShard, this, asked, parts, partsName).impure();
+    }
+
+public int requireOneShard(int asked, int parts, String partsName) {
+        int shards = fewestShards(asked, parts, partsName);
+        if (shards > 1) {
+            throw new LearnException(shortage() + "; give the workers more memory, use a sample, or call withShardBytes to grow each tree on one of at least "
+                    + shards + " shards, which may cost accuracy");
+        }
+        return shards;
     }
 
     public int chooseShards(int asked, int parts, String partsName) {
-        long memory = WorkerEnvironment.current().workingMemory();
-        String shortage = "all " + rows + " rows need about " + (bytes(1) >> 20)
-                + " MiB, and akkord.worker.working-memory is " + (memory >> 20) + " MiB";
+        int shards = fewestShards(asked, parts, partsName);
+        if (shards > asked) {
+            LOG.log(System.Logger.Level.INFO, "the training uses " + shards + " shards, because " + shortage());
+        }
+        return shards;
+    }
+
+    private int fewestShards(int asked, int parts, String partsName) {
         int shards = (int) Math.max(asked, DatasetShards.needed(rows, MOST_ROWS));
-        while (shards <= parts && bytes(shards) > memory) {
+        while (shards <= parts && bytes(shards) > WorkerEnvironment.current().workingMemory()) {
             shards++;
         }
         if (shards > Math.min(parts, rows)) {
-            throw new LearnException(shortage + ", so " + parts + " " + partsName
+            throw new LearnException(shortage() + ", so " + parts + " " + partsName
                     + " cannot see all rows; give the workers more memory, or use more " + partsName + " or a sample");
         }
-        if (shards > 1) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "each tree sees only one of " + shards + " shards of the rows, which may cost accuracy, because "
-                            + (shards == asked ? "withShardBytes was given" : shortage));
-        }
         return shards;
+    }
+
+    private String shortage() {
+        return rows > MOST_ROWS
+                ? "a tree takes at most " + MOST_ROWS + " of the " + rows + " rows"
+                : "all " + rows + " rows need about " + (bytes(1) >> 20) + " MiB, and akkord.worker.working-memory is "
+                        + (WorkerEnvironment.current().workingMemory() >> 20) + " MiB";
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.learn.tree.internal.rows;
 
+import io.akkord.learn.data.Transform;
 import io.akkord.api.Blob;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
@@ -60,11 +61,12 @@ public record RowFile(
     public static RowFile of(Dataset data, Partition partition, List<String> classes, Examples stored)
             throws IOException {
         Examples raw = partition.select(classes, stored);
-        return write(
-                data.target().classes(),
-                data.isSparse()
-                        ? DataAccess.INSTANCE.transformedSparsely(data, raw)
-                        : DataAccess.INSTANCE.transformed(data, raw));
+        Rows rows = raw.rows();
+for (Transform step : data.transforms()) {
+// Only validation rows can have new categories, which are missing values to LightGBM too.
+rows = step.allowingUnknownCategories().applySparse(rows);
+}
+return write(data.target().classes(), raw.with(data.isSparse() ? rows : rows.dense()));
     }
 
     private static RowFile write(List<String> classes, Examples examples) throws IOException {
