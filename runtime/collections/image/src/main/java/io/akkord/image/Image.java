@@ -1,5 +1,7 @@
 package io.akkord.image;
 
+import java.util.stream.Stream;
+import java.util.ArrayList;
 import io.akkord.image.internal.EncodedImage;
 import io.akkord.image.internal.Overlay;
 import io.akkord.image.internal.kernel.Cropping;
@@ -24,7 +26,8 @@ import java.util.function.Function;
  * image file, so it takes little memory, and it is decoded only by the methods that need its pixels. These methods throw
  * an {@link ImageException} that names the image if it is damaged.
  *
- * <p>An image is always upright, and keeps 16 bits per sample if its file has them. An image that a method derives from
+ * <p>An image is always upright, and keeps 16 bits per sample if its file has them. One with transparent
+ * pixels or several pages counts as damaged, unless its steps begin with {@link ImageStep.Flatten} or {@link ImageStep.FirstPage}. An image that a method derives from
  * another is encoded without loss. Images are equal if their names and bytes are equal. The array is shared rather than
  * copied, so do not modify it.
  *
@@ -92,13 +95,12 @@ public record Image(String name, byte[] bytes) {
     private Saved write(String url, boolean overwrites) throws IOException {
         String ending = url.substring(url.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
         OutputFiles.requireFormat(ending, OutputFiles.QUALITY);
-        byte[] file = encode(ending, OutputFiles.QUALITY);
+        byte[] file = encode(ending, OutputFiles.QUALITY, true);
         return OutputFiles.write(Storage.absolute(url), file, overwrites, "choose another name, or call replace");
     }
 
-    byte[] encode(String ending, int quality) {
-        return encoded()
-                .decode(List.of(), picture -> picture.encode(name, ending.equals("jpg") ? "jpeg" : ending, quality));
+byte[] encode(String ending, int quality, boolean refusesLoss) {
+        return encoded().decode(List.of(), picture -> OutputFiles.encode(picture, ending, quality, refusesLoss));
     }
 
     /** Returns the width in pixels, which is read from the header. */
@@ -123,6 +125,23 @@ public record Image(String name, byte[] bytes) {
     public Image with(ImageStep... steps) {
         return of(name, raster(steps));
     }
+
+    /**
+     * Returns one image for each page of a TIFF file, after the given steps. The pages of {@code scan.tif} are called
+     * {@code scan-1.tif}, {@code scan-2.tif} and so on. A file with one page keeps its name.
+     *
+     * @throws ImageException if the file is an animation
+     */
+    public List<Image> pages(ImageStep... steps) {
+        ImageStep[] ofPage = Stream.concat(Stream.of(new ImageStep.FirstPage()), Stream.of(steps)).toArray(ImageStep[]::new);
+        List<Image> pages = new ArrayList<>();
+        encoded().pages().ifPresentOrElse(
+                files -> files.forEachOrdered(file -> pages.add(new Image(name, file).with(ofPage)
+                        .withName(name.replaceFirst("(\\.[^./]*)?$", "-" + (pages.size() + 1) + "$0")))),
+                () -> pages.add(steps.length == 0 ? this : with(steps)));
+        return List.copyOf(pages);
+    }
+
 
     /** Returns the same image under another name. */
     public Image withName(String other) {

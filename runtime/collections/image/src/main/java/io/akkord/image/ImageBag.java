@@ -1,5 +1,6 @@
 package io.akkord.image;
 
+import java.util.Optional;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
 import io.akkord.api.Operation4;
@@ -42,8 +43,7 @@ public final class ImageBag {
     private final Work work;
     private final boolean overwrites;
 
-    ImageBag(List<ImageSource> sources, List<String> leftOut) {
-        this(sources, leftOut, new Work(List.of(), MOST_PIXELS, OnDamage.FAIL), false);
+    ImageBag(List<ImageSource> sources, List<String> leftOut, Optional<String> inputs) { this(sources, leftOut, new Work(List.of(), MOST_PIXELS, OnDamage.FAIL, inputs), false);
     }
 
     private ImageBag(List<ImageSource> sources, List<String> leftOut, Work work, boolean overwrites) {
@@ -68,8 +68,8 @@ public final class ImageBag {
     }
 
     /**
-     * Returns the files that were excluded because their names do not indicate a supported image format, such as HEIC
-     * files, and the subdirectories that were not searched. The name of a subdirectory ends in a slash.
+     * Returns the files that were excluded because their names do not indicate a supported image format,
+     * and the subdirectories that were not searched. The name of a subdirectory ends in a slash.
      */
     public List<String> leftOut() {
         return leftOut;
@@ -85,7 +85,7 @@ public final class ImageBag {
     public ImageBag with(ImageStep... steps) {
         List<ImageStep> all = new ArrayList<>(work.steps());
         all.addAll(List.of(steps));
-        return with(new Work(all, work.mostPixels(), work.onDamage()));
+        return with(new Work(all, work.mostPixels(), work.onDamage(), work.inputs()));
     }
 
     /**
@@ -100,7 +100,7 @@ public final class ImageBag {
      * @see Processed#isDamaged()
      */
     public ImageBag onDamage(OnDamage onDamage) {
-        return with(new Work(work.steps(), work.mostPixels(), onDamage));
+        return with(new Work(work.steps(), work.mostPixels(), onDamage, work.inputs()));
     }
 
     /**
@@ -117,7 +117,7 @@ public final class ImageBag {
         if (mostPixels < 1) {
             throw new IllegalArgumentException("the pixel limit is " + mostPixels + "; use 1 or more");
         }
-        return with(new Work(work.steps(), mostPixels, work.onDamage()));
+        return with(new Work(work.steps(), mostPixels, work.onDamage(), work.inputs()));
     }
 
     /** Returns a copy whose {@linkplain #saving(Path, String, int) saves} replace existing files. */
@@ -282,7 +282,7 @@ public final class ImageBag {
                         .map(raster -> raster.map(new ImageReading.OfRaster(source.name(), work.steps()))))
                 .toList();
         return computed.isEmpty()
-                ? bags.of(names(), partitions).map(new ImageReading.OfPipeline(work.steps()))
+                ? bags.of(names(), partitions).map(new ImageReading.OfPipeline(work.steps(), true, work.inputs()))
                 : bags.fromPartitions(computed);
     }
 

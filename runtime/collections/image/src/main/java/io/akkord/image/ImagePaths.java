@@ -1,5 +1,7 @@
 package io.akkord.image;
 
+import io.akkord.array.internal.store.InputVersions;
+import java.util.Optional;
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
@@ -35,9 +37,7 @@ final class ImagePaths {
         /** Takes the supported images of the directory itself. */
         DIRECTORY,
         /** Takes the supported images at any depth, unless they are hidden. */
-        TREE,
-        /** Also takes photos in a format that cannot be decoded, so that each of them gets an error. */
-        TREE_WITH_UNSUPPORTED
+        TREE
     }
 
     /**
@@ -46,7 +46,7 @@ final class ImagePaths {
      * @param images in the order of their absolute names
      * @param leftOut the other files, and the directories that were not entered, whose names end in a slash
      */
-    record Found<T>(List<T> images, List<String> leftOut) {}
+    record Found<T>(List<T> images, List<String> leftOut, Optional<String> version) {}
 
     private final String text;
     private final Scope scope;
@@ -61,7 +61,9 @@ final class ImagePaths {
 
     /** In a glob, {@code **}{@code /} stands for any number of directories, or none. */
     static Found<String> names(String given, Scope scope) {
-        return new ImagePaths(given, scope).find(name -> name);
+        ImagePaths search = new ImagePaths(given, scope);
+Found<String> found = search.find(name -> name);
+return new Found<>(found.images, found.leftOut, Optional.of(InputVersions.digest(found.images.stream().map(search::versionOf).toList())));
     }
 
     static Found<StoredFile> files(String given, Scope scope) {
@@ -74,7 +76,7 @@ final class ImagePaths {
             List<String> images = Storage.isUrl(text) ? ofUrl() : ofPath();
             return new Found<>(
                     images.stream().map(form).toList(),
-                    leftOut.stream().sorted().toList());
+                    leftOut.stream().sorted().toList(), Optional.empty());
         } catch (IOException | UncheckedIOException e) {
             throw new ImageException("the images " + FileNames.bare(text) + " cannot be listed: " + e.getMessage(), e);
         }
@@ -88,6 +90,17 @@ final class ImagePaths {
             throw new UncheckedIOException(e);
         }
     }
+
+    private String versionOf(String name) {
+        try {
+            StoredFile file = stat(name);
+            return FileNames.bare(name) + " " + file.size() + " " + file.version();
+        } catch (UncheckedIOException unreadable) {
+            // The task that reads the file reports it.
+            return FileNames.bare(name);
+        }
+    }
+
 
     private List<String> ofPath() throws IOException {
         if (isGlob(text) && !Location.of(text).canExist()) {
@@ -227,8 +240,9 @@ final class ImagePaths {
                 : List.of(glob.replace("/**/", "{/,/**/}"));
     }
 
-    private boolean isTaken(String file) {
-        return isImage(file) || (scope == Scope.TREE_WITH_UNSUPPORTED && LeftOut.isHeif(file) && !isOfMacOs(file));
+    /** Also takes photos in a format that cannot be decoded, so that each of them gets an error. */
+    private static boolean isTaken(String file) {
+        return isImage(file) || (LeftOut.isHeif(file) && !isOfMacOs(file));
     }
 
     static boolean isImage(String file) {

@@ -1,5 +1,6 @@
 package io.akkord.image;
 
+import java.util.Optional;
 import io.akkord.api.Operation1;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.bag.internal.flow.Feed;
@@ -33,21 +34,31 @@ final class ImageReading {
 
     private ImageReading() {}
 
-    /** Reads listed files one after the other. */
-    record OfFiles() implements Operation1<Stream<StoredFile>, Stream<Image>> {
+    private static Image withoutLayers(Image image) {
+        return new Image(image.name(), EncodedImage.withoutLayers(image.name(), image.bytes()));
+    }
+
+
+
+    /**
+     * Reads listed files one after the other.
+     *
+     * @param keepsLayers whether transparency and further pages are left for the program to decide on
+     */
+    record OfFiles(boolean keepsLayers) implements Operation1<Stream<StoredFile>, Stream<Image>> {
         @Override
         public Stream<Image> apply(Stream<StoredFile> files) {
             Prefetch images = new Prefetch(files.iterator());
-            return StreamSupport.stream(Spliterators.spliteratorUnknownSize(images, Spliterator.ORDERED), false)
+            return StreamSupport.stream(Spliterators.spliteratorUnknownSize(images, Spliterator.ORDERED), false).map(image -> keepsLayers ? image : withoutLayers(image))
                     .onClose(() -> images.requests.forEach(request -> request.image.cancel(true)));
         }
     }
 
     /** Reads a file of an {@link ImageBag} and applies its steps. A damaged file fails where its image is used. */
-    record OfPipeline(List<ImageStep> steps) implements Operation1<String, Image> {
+    record OfPipeline(List<ImageStep> steps, boolean keepsLayers, Optional<String> inputs) implements Operation1<String, Image> {
         @Override
         public Image apply(String file) throws IOException {
-            Image image = Image.read(file);
+            Image image = keepsLayers ? Image.read(file) : withoutLayers(Image.read(file));
             if (steps.isEmpty()) {
                 return image;
             }

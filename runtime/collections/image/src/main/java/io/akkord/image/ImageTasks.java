@@ -29,22 +29,22 @@ final class ImageTasks {
 
     /** Reads an image file, applies the pipeline, and saves the result. */
     public static Processed<Saved> saveFile(Work work, String file, String target, int quality) {
-        return onFile(work, file, picture -> save(picture, new Target(target, quality), false));
+        return onFile(work, file, picture -> save(work, picture, new Target(target, quality), false));
     }
 
     /** Like {@link #saveFile}, but also overwrites an existing file. */
     public static Processed<Saved> replaceFile(Work work, String file, String target, int quality) {
-        return onFile(work, file, picture -> save(picture, new Target(target, quality), true));
+        return onFile(work, file, picture -> save(work, picture, new Target(target, quality), true));
     }
 
     /** Applies the pipeline to an in-memory image and saves the result. */
     public static Processed<Saved> saveRaster(Work work, String name, Raster raster, Target target) {
-        return onRaster(work, name, raster, picture -> save(picture, target, false));
+        return onRaster(work, name, raster, picture -> save(work, picture, target, false));
     }
 
     /** Like {@link #saveRaster}, but also overwrites an existing file. */
     public static Processed<Saved> replaceRaster(Work work, String name, Raster raster, Target target) {
-        return onRaster(work, name, raster, picture -> save(picture, target, true));
+        return onRaster(work, name, raster, picture -> save(work, picture, target, true));
     }
 
     /** Reads an image file, applies the pipeline, and returns the pixels. */
@@ -90,8 +90,8 @@ final class ImageTasks {
     private static <T> Processed<T> onFile(Work work, String file, Function<Picture, T> end) {
         Picture read;
         try {
-            Decoding decoding = new Decoding(work.mostPixels(), work.keepsDepth(), 1);
-            read = Kernel.load().decode(file, bytes(file), decoding);
+            
+            read = Kernel.load().decode(file, bytes(file), work.decoding());
         } catch (IOException | ImageException e) {
             String why = e instanceof ImageException
                     ? String.valueOf(e.getMessage())
@@ -138,11 +138,11 @@ final class ImageTasks {
         }
     }
 
-    private static Saved save(Picture picture, Target place, boolean overwrites) {
+    private static Saved save(Work work, Picture picture, Target place, boolean overwrites) {
         String target = place.file();
         String ending = target.substring(target.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
         byte[] encoded =
-                picture.encode(FileNames.bare(target), ending.equals("jpg") ? "jpeg" : ending, place.quality());
+                OutputFiles.encode(picture, ending, place.quality(), work.refusesLoss());
         try {
             return OutputFiles.write(target, encoded, overwrites, "save to another directory, or call overwrite()");
         } catch (IOException e) {

@@ -1,5 +1,10 @@
 package io.akkord.image;
 
+import io.akkord.array.internal.store.InputVersions;
+import java.nio.file.NoSuchFileException;
+import java.io.UncheckedIOException;
+import java.util.stream.Collectors;
+import java.util.Set;
 import io.akkord.api.Operation1;
 import io.akkord.api.Task;
 import io.akkord.api.internal.TaskSearch;
@@ -16,7 +21,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Writes one image to a directory. Writing it again does no harm, because the file then has the same bytes. */
-record ImageWriting(String folder, String ending, int quality, boolean overwrites)
+record ImageWriting(String folder, String ending, int quality, boolean overwrites, boolean refusesLoss)
         implements Operation1<Image, Processed<Saved>> {
 
     static final String NAME_ADVICE =
@@ -26,7 +31,7 @@ record ImageWriting(String folder, String ending, int quality, boolean overwrite
     public Processed<Saved> apply(Image image) throws IOException {
         String target = Storage.resolve(folder, OutputFiles.relativeStem(image.name()) + "." + ending);
         OutputFiles.requireApart(List.of(target), List.of(image.name()));
-        byte[] encoded = image.encode(ending, quality);
+        byte[] encoded = image.encode(ending, quality, refusesLoss);
         String remedy = "if that is from an earlier run, call overwrite(), and if it is not meant for the image "
                 + image.name() + ", " + NAME_ADVICE;
         return new Processed<>(image.name(), OutputFiles.write(target, encoded, overwrites, remedy), "");
@@ -69,5 +74,22 @@ record ImageWriting(String folder, String ending, int quality, boolean overwrite
         return written.stream()
                 .map(each -> Objects.requireNonNull(each.value()))
                 .toList();
+    }
+
+    /** Returns true, which a task records so that its replays do not look again. */
+    boolean requireWritten(String graph, List<Saved> written) {
+        try {
+            Set<String> present = Storage.guarded().files(folder, Integer.MAX_VALUE).stream().map(StoredFile::url).collect(Collectors.toSet());
+            for (Saved saved : written) {
+                if (!present.contains(saved.file()) && Storage.guarded().find(saved.file()).isEmpty()) {
+                    throw InputVersions.refusal(graph, "its output " + saved.file() + " has been deleted");
+                }
+            }
+            return true;
+        } catch (NoSuchFileException e) {
+            throw InputVersions.refusal(graph, "its output " + folder + " has been deleted");
+        } catch (IOException e) {
+            throw new UncheckedIOException("the images in " + folder + " cannot be listed: " + e.getMessage(), e);
+        }
     }
 }

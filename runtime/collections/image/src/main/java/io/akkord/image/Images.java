@@ -1,5 +1,7 @@
 package io.akkord.image;
 
+import io.akkord.array.internal.store.InputVersions;
+import io.akkord.image.internal.kernel.Layers;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
@@ -58,7 +60,10 @@ public final class Images {
         return new Images(session, listener, graph, overwrites);
     }
 
-    /** Returns a copy whose write runs as a {@linkplain Bag#named named graph}, which resumes after a crash. */
+    /**
+     * Returns a copy whose write runs as a {@linkplain Bag#named named graph}, which resumes after a crash. Repeating it is
+     * refused if the input files have changed or an output was deleted.
+     */
     public Images named(String name) {
         return new Images(session, leftOut, Optional.of(name), overwrites);
     }
@@ -85,7 +90,7 @@ public final class Images {
 
     /** Reads a list of files, directories and patterns, like {@link #read(String...)}. */
     public Bag<Image> read(List<String> filesFoldersOrGlobs) {
-        List<StoredFile> files = list(filesFoldersOrGlobs, ImagePaths.Scope.TREE_WITH_UNSUPPORTED);
+        List<StoredFile> files = list(filesFoldersOrGlobs);
         int most = imagesOfAPartition(files.size());
         List<Task<List<StoredFile>>> partitions = new ArrayList<>();
         for (int end = 0; end < files.size(); ) {
@@ -98,7 +103,7 @@ public final class Images {
             }
             partitions.add(Task.literal(List.copyOf(files.subList(first, end))));
         }
-        return Bags.in(session).fromPartitions(partitions).mapPartitions(new ImageReading.OfFiles());
+        return Bags.in(session).fromPartitions(partitions).mapPartitions(new ImageReading.OfFiles(true));
     }
 
     /** Returns a lazy bag of the images of a pipeline, after its steps. Its damage policy and pixel limit do not apply. */
@@ -111,19 +116,19 @@ public final class Images {
     }
 
     /**
-     * Returns the files that {@link #read(String...)} would read, except that it leaves out HEIC and AVIF photos.
+     * Returns the files that {@link #read(String...)} would read.
      *
      * @throws ImageException if the argument matches no image
      */
     public List<StoredFile> list(String fileFolderOrGlob) {
-        return list(List.of(fileFolderOrGlob), ImagePaths.Scope.TREE);
+        return list(List.of(fileFolderOrGlob));
     }
 
-    private List<StoredFile> list(List<String> places, ImagePaths.Scope scope) {
+    private List<StoredFile> list(List<String> places) {
         List<ImagePaths.Found<StoredFile>> found = Recorded.value(
                 "the images below " + places.stream().map(FileNames::bare).collect(Collectors.joining(", ")),
                 () -> places.stream()
-                        .map(place -> ImagePaths.files(place, scope))
+                        .map(place -> ImagePaths.files(place, ImagePaths.Scope.TREE))
                         .toList());
         for (int i = 0; i < places.size(); i++) {
             LeftOut.say(places.get(i), found.get(i).leftOut());
@@ -155,11 +160,13 @@ public final class Images {
      */
     public List<Saved> write(Bag<Image> images, String folder, String ending, int quality) {
         OutputFiles.requireFormat(ending, quality);
-        ImageWriting writing = new ImageWriting(FileNames.absolute(folder), ending, quality, overwrites);
+        ImageWriting writing = new ImageWriting(FileNames.absolute(folder), ending, quality, overwrites, true);
         writing.requireApartFromInputsOf(images.tasks().count());
         Bag<Processed<Saved>> written = images.map(writing);
-        return ImageWriting.distinctFiles(
-                graph.map(written::named).orElse(written).toList());
+        Optional<String> repeated = graph.filter(name -> InputVersions.isRepeated(session, name));
+List<Saved> saved = ImageWriting.distinctFiles(graph.map(written::named).orElse(written).toList());
+repeated.ifPresent(name -> Recorded.value("the output of the graph " + name, () -> writing.requireWritten(name, saved)));
+return saved;
     }
 
     /**
@@ -179,21 +186,23 @@ public final class Images {
     public static ImageBag files(String... filesFoldersOrGlobs) {
         List<ImageSource> sources = new ArrayList<>();
         List<String> leftOut = new ArrayList<>();
+List<String> versions = new ArrayList<>();
         for (String text : filesFoldersOrGlobs) {
             ImagePaths.Found<String> found =
                     Recorded.value("the images in " + text, () -> ImagePaths.names(text, ImagePaths.Scope.DIRECTORY));
             LeftOut.say(text, found.leftOut());
             found.images().forEach(path -> sources.add(ImageSource.file(path)));
             leftOut.addAll(found.leftOut());
+found.version().ifPresent(versions::add);
         }
-        return new ImageBag(sources, leftOut);
+        return new ImageBag(sources, leftOut, Optional.of(InputVersions.digest(versions)));
     }
 
     /** Returns a bag of images that tasks produce, named by the map's keys and in its iteration order. */
     public static ImageBag of(Map<String, Task<Raster>> rasters) {
         List<ImageSource> sources = new ArrayList<>();
         rasters.forEach((name, raster) -> sources.add(new ImageSource(name, Optional.of(raster))));
-        return new ImageBag(sources, List.of());
+        return new ImageBag(sources, List.of(), Optional.empty());
     }
 
     /** Returns whether a file name indicates a supported image format, without reading the file. */
@@ -208,7 +217,7 @@ public final class Images {
      * @throws io.akkord.image.raster.ImageException if the image is damaged or exceeds {@link ImageBag#MOST_PIXELS}
      */
     public static Raster decode(String name, byte[] encoded) {
-        try (Picture picture = Kernel.load().decode(name, encoded, new Decoding(ImageBag.MOST_PIXELS, true, 1))) {
+        try (Picture picture = Kernel.load().decode(name, encoded, new Decoding(ImageBag.MOST_PIXELS, true, 1, Layers.REFUSED))) {
             return picture.raster();
         }
     }

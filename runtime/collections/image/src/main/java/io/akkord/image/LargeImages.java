@@ -1,5 +1,6 @@
 package io.akkord.image;
 
+import io.akkord.image.internal.kernel.Layers;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
 import io.akkord.api.Task;
@@ -46,8 +47,8 @@ public final class LargeImages {
      * Opens an image as a lazy array in its upright orientation, reading only the header.
      *
      * <p>Each chunk's task reads its own region. Tiled and striped TIFF files are efficient, whereas PNG and JPEG files
-     * are decoded from the top for every chunk. If the file has more than 8 bits per sample, the array has the upper 8,
-     * and a warning is logged.
+     * are decoded from the top for every chunk. A file with more than 8 bits per sample needs
+     * {@link #openFullDepth(Path, int)} or {@link #open(String, int, List)}.
      *
      * @param side the height and width of a chunk in pixels
      * @throws ImageException if the file cannot be read by region
@@ -57,12 +58,19 @@ public final class LargeImages {
     }
 
     /** Opens an image by path or URL, like {@link #open(Path, int)}. */
-    public static Chunked open(String url, int side) {
-        UprightFile source = header(url, true);
+public static Chunked open(String url, int side) {
+        return open(url, side, List.of());
+    }
+
+    /**
+     * Opens an image like {@link #open(String, int)}, but accepts some losses.
+     *
+     * @param losses any of {@link ImageStep.EightBits}, {@link ImageStep.FirstPage} and {@link ImageStep.Flatten}
+     */
+    public static Chunked open(String url, int side, List<ImageStep> losses) {
+        UprightFile source = header(url, losses, !losses.contains(new ImageStep.EightBits()));
         return Create.fromRegions(
-                chunks(source, side),
-                DType.INT,
-                source.orientation() == Orientation.UPRIGHT ? source.stored() : source);
+                chunks(source, side), DType.INT, source.orientation() == Orientation.UPRIGHT ? source.stored() : source);
     }
 
     /**
@@ -77,24 +85,33 @@ public final class LargeImages {
     }
 
     /** Opens an image by path or URL, like {@link #openFullDepth(Path, int)}. */
-    public static Chunked openFullDepth(String url, int side) {
-        UprightFile source = header(url, false);
+public static Chunked openFullDepth(String url, int side) {
+        return openFullDepth(url, side, List.of());
+    }
+
+    /**
+     * Opens an image like {@link #openFullDepth(String, int)}, but accepts some losses.
+     *
+     * @param losses any of {@link ImageStep.FirstPage} and {@link ImageStep.Flatten}
+     */
+    public static Chunked openFullDepth(String url, int side, List<ImageStep> losses) {
+        if (losses.contains(new ImageStep.EightBits())) {
+            throw new IllegalArgumentException("openFullDepth keeps all bits; give EightBits to open instead");
+        }
+        UprightFile source = header(url, losses, false);
         return Create.fromRegions(chunks(source, side), DType.FLOAT, new FullDepthFile(source));
     }
 
-    private static UprightFile header(String url, boolean warnsOfLostBits) {
+    private static UprightFile header(String url, List<ImageStep> losses, boolean refusesDepth) {
+List<ImageStep> choices = losses.stream().filter(step -> !(step instanceof ImageStep.EightBits)).toList();
+if (!choices.stream().allMatch(Layers::isChoice)) { throw new IllegalArgumentException("an image cannot be opened with " + losses + "; pass other steps than EightBits, FirstPage and Flatten to apply"); }
         String path = Storage.isUrl(url)
                 ? Storage.absolute(url)
                 : LocalPath.withSlashes(FileNames.path(url).toAbsolutePath().toString());
         return Recorded.value("the header of the image " + path, () -> {
-            UprightFile source = UprightFile.of(path);
-            if (warnsOfLostBits && source.stored().losesBits()) {
-                System.getLogger(LargeImages.class.getName())
-                        .log(
-                                System.Logger.Level.WARNING,
-                                "The image " + FileNames.bare(path) + " has more than 8 bits per sample, but"
-                                        + " LargeImages.open keeps only the upper 8. To keep all of them, use"
-                                        + " LargeImages.openFullDepth.");
+            UprightFile source = UprightFile.of(path, Layers.of(choices));
+            if (refusesDepth && source.stored().losesBits()) {
+throw new ImageException("the image " + FileNames.bare(path) + " has more than 8 bits per sample; keep them with LargeImages.openFullDepth, or give ImageStep.EightBits to open");
             }
             return source;
         });

@@ -48,9 +48,7 @@ final class LeftOut {
         }
         int dot = name.lastIndexOf('.');
         String ending = dot < 0 ? "without an extension" : name.substring(dot).toLowerCase(Locale.ROOT);
-        if (isHeif(name)) {
-            return ending + " (HEIC and AVIF cannot be decoded; convert these files to JPEG)";
-        }
-        return ImagePaths.isImage(name) ? ending + " (hidden, or broken links)" : ending;
+        
+        return ImagePaths.isImage(name) || isHeif(name) ? ending + " (hidden, or broken links)" : ending;
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.image;
 
+import io.akkord.image.internal.kernel.Picture;
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
@@ -128,5 +129,11 @@ final class OutputFiles {
         } catch (IOException | InvalidPathException e) {
             return file;
         }
+    }
+
+    /** @param refusesLoss whether a format is refused that cannot hold all bits of the samples */
+    static byte[] encode(Picture picture, String ending, int quality, boolean refusesLoss) {
+        String format = ending.equals("jpg") ? "jpeg" : ending;
+        return refusesLoss ? picture.encodeAllBits(format, quality) : picture.encode(format, quality);
     }
 }

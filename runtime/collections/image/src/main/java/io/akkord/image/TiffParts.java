@@ -1,5 +1,6 @@
 package io.akkord.image;
 
+import java.util.Optional;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.array.Block;
@@ -150,7 +151,7 @@ record TiffParts(String file, int width, int height, int channels) {
 
     /** Whether the file has these tiles: an earlier try may have come that far, and only its report was lost. */
     private boolean isJoined(List<Integer> written) {
-        TileFile whole = new TileFile(file, width, height, channels);
+        TileFile whole = new TileFile(file, width, height, channels, Optional.empty(), Optional.empty());
         try {
             for (int number = 0; number < written.size(); number++) {
                 Block tile = whole.apply(region(number));

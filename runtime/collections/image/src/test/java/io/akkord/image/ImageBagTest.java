@@ -190,19 +190,18 @@ class ImageBagTest {
         ImageBag bag = Images.files(folder.toString());
         assertThat(bag.with(new ImageStep.Grey()).leftOut())
                 .extracting(file -> Path.of(file).getFileName().toString())
-                .containsExactly("._a.JPG", "b.HEIC", "c.heic", "notes");
+                .containsExactly("._a.JPG", "notes");
         assertThat(LeftOut.kinds(bag.leftOut()))
                 .isEqualTo(
-                        "1 ._* (attributes that macOS keeps), 2 .heic (HEIC and AVIF cannot be decoded; convert these files to JPEG),"
-                                + " 1 without an extension");
-        assertThat(session.compute(bag.rasters())).hasSize(4);
+                        "1 ._* (attributes that macOS keeps), 1 without an extension");
+        assertThat(session.compute(bag.onDamage(OnDamage.SKIP).rasters())).hasSize(6).filteredOn(Processed::isDamaged).hasSize(2);
         assertThat(Images.files(folder + "/*.JPG").names()).hasSize(1);
     }
 
     @Test
     void aFolderWithoutImagesSaysWhatThereIsInstead() throws IOException {
-        Files.writeString(folder.resolve("b.heic"), "no image that can be read");
-        assertThatThrownBy(() -> Images.files(folder.toString())).hasMessageContaining("but 1 .heic");
+        Files.writeString(folder.resolve("b.mov"), "no image that can be read");
+        assertThatThrownBy(() -> Images.files(folder.toString())).hasMessageContaining("but 1 .mov");
     }
 
     @Test

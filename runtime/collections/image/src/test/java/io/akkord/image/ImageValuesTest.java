@@ -1,5 +1,6 @@
 package io.akkord.image;
 
+import io.akkord.api.GraphRejectedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -103,7 +104,7 @@ class ImageValuesTest {
                 .singleElement()
                 .asString()
                 .contains("IMG_1.HEIC", "it is HEIC", "convert it to JPEG");
-        assertThatThrownBy(() -> images.list(root())).hasMessageContaining("1 .heic (HEIC and AVIF cannot be decoded");
+        assertThat(images.list(root())).hasSize(1);
     }
 
     @Test
@@ -119,7 +120,7 @@ class ImageValuesTest {
 
     @Test
     void anImageOfAPipelineNeverComesWithoutItsSteps() throws IOException {
-        byte[] whole = Image.of("", noise(64, 64, 3)).encode("jpg", 90);
+        byte[] whole = Image.of("", noise(64, 64, 3)).encode("jpg", 90, true);
         Files.write(folder.resolve("cut.jpg"), Arrays.copyOf(whole, whole.length / 2));
 
         Image cut = images.read(Images.files(folder.toString()).with(new ImageStep.Crop(0, 0, 8, 8)))
@@ -214,15 +215,41 @@ class ImageValuesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"tiff", "gif"})
-    void theFurtherPagesOfAFileAreReported(String format) throws IOException {
+void aFileWithSeveralPagesIsRefusedUnlessTheFirstIsAskedFor(String format) throws IOException {
         Path several = withPages(format, 2);
-        Path single = withPages(format, 1);
+        Image image = Image.read(several.toString());
+        List<ImageStep> first = List.of(new ImageStep.FirstPage());
 
-        assertThat(Warnings.during(() -> Image.read(several.toString()).raster()))
-                .containsOnlyOnce("only the first");
-        assertThat(Warnings.during(() -> LargeImages.open(several, 8))).containsOnlyOnce("only the first");
-        assertThat(Warnings.during(() -> Image.read(single.toString()).raster()))
-                .isEmpty();
+        assertThatThrownBy(image::raster).hasMessageContainingAll("several pages", "FirstPage");
+        assertThatThrownBy(() -> LargeImages.open(several, 8)).hasMessageContaining("several pages");
+        assertThat(image.raster(new ImageStep.FirstPage())).isEqualTo(Image.read(withPages(format, 1).toString()).raster());
+        assertThat(LargeImages.open(several.toString(), 8, first).shape()).startsWith(4, 4);
+    }
+
+    @Test
+    void aTiffFileIsSplitIntoItsPages() throws IOException {
+        Image single = Image.read(withPages("tiff", 1).toString());
+
+        assertThat(Image.read(withPages("tiff", 3).toString()).withName("a.b/fax.tif").pages())
+                .extracting(page -> page.name() + " " + page.width())
+                .containsExactly("a.b/fax-1.tif 4", "a.b/fax-2.tif 5", "a.b/fax-3.tif 6");
+        assertThat(single.pages()).containsExactly(single);
+        assertThatThrownBy(Image.read(withPages("gif", 2).toString())::pages).hasMessageContaining("only a TIFF file");
+    }
+
+    @Test
+    void aNamedJobIsRefusedIfItsInputHasChangedOrItsOutputIsGone() throws IOException {
+        String input = folder.resolve("in").toString();
+        String output = folder.resolve("out").toString();
+        Image.of("a", noise(4, 4, 1)).write(input + "/a.png");
+        Runnable write = () -> images.named("write").write(images.read(input), output, "png");
+        Runnable tasks = () -> session.compute("tasks", Images.files(input).rasters());
+        List.of(write, write, tasks, tasks).forEach(Runnable::run);
+
+        Files.delete(Path.of(output, "a.png"));
+        assertThatThrownBy(write::run).hasMessageContaining("a.png has been deleted");
+        Image.of("a", noise(5, 5, 1)).replace(input + "/a.png");
+        assertThatThrownBy(tasks::run).isInstanceOf(GraphRejectedException.class);
     }
 
     private Path withPages(String format, int pages) throws IOException {
@@ -233,7 +260,7 @@ class ImageValuesTest {
             writer.prepareWriteSequence(null);
             for (int page = 0; page < pages; page++) {
                 writer.writeToSequence(
-                        new IIOImage(new BufferedImage(4, 4, BufferedImage.TYPE_BYTE_GRAY), null, null), null);
+                        new IIOImage(new BufferedImage(4 + page, 4, BufferedImage.TYPE_BYTE_GRAY), null, null), null);
             }
             writer.endWriteSequence();
         }
@@ -241,15 +268,12 @@ class ImageValuesTest {
     }
 
     @Test
-    void aFormatThatDropsEightOfSixteenBitsIsReported() {
+void aFormatWithEightBitsIsRefusedForSixteen() throws IOException {
         Image deep = Image.of("deep", Raster.of16Bits(2, 1, 1, new short[] {300, 4000}));
-        String jpeg = folder.resolve("a.jpg").toString();
+        String bitmap = folder.resolve("a.bmp").toString();
 
-        assertThat(Warnings.during(() -> deep.write(jpeg))).containsOnlyOnce("upper 8");
-        assertThat(Warnings.during(() -> deep.write(folder.resolve("a.png").toString())))
-                .isEmpty();
-        assertThat(Warnings.during(
-                        () -> deep.with(new ImageStep.RescaleIntensity(0, 4095)).replace(jpeg)))
-                .isEmpty();
+        assertThatThrownBy(() -> deep.write(bitmap)).hasMessageContainingAll("deep", "keeps only 8", "EightBits");
+        deep.with(new ImageStep.EightBits()).write(bitmap);
+        assertThat(Image.read(bitmap).raster().pixels()).containsExactly(1, 15);
     }
 }

@@ -253,22 +253,14 @@ class LargeImagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"png", "tiff"})
-    void sixteenBitsAreCutWithAWarningOrOpenedInFull(String format) throws IOException {
+    void sixteenBitsAreCutOnlyOnRequestOrOpenedInFull(String format) throws IOException {
         Raster raster = TestImages.of16Bits(WIDTH, HEIGHT, 3, 1);
         Path wide = Files.write(folder.resolve("wide"), TestImages.encode(raster, format));
         Path plain = Files.write(folder.resolve("plain"), TestImages.encode(TestImages.of(9, 9, 3, 1), format));
-        List<String> warnings = new ArrayList<>();
-        Logger log = Logger.getLogger(LargeImages.class.getName());
-        log.setFilter(entry -> !warnings.add(entry.getMessage()));
-        try {
-            assertThat(compute(LargeImages.open(wide, 40)).ints())
-                    .isEqualTo(block(raster).ints());
-            assertThat(compute(LargeImages.openFullDepth(wide, 40)).floats()).isEqualTo(TestImages.floats(raster));
-            assertThat(LargeImages.open(plain, 40).dtype()).isEqualTo(DType.INT);
-        } finally {
-            log.setFilter(null);
-        }
-        assertThat(warnings).singleElement().asString().contains("/wide has more than 8 bits", "openFullDepth");
+        assertThatThrownBy(() -> LargeImages.open(wide, 40)).hasMessageContainingAll("/wide has more than 8 bits", "openFullDepth");
+assertThat(compute(LargeImages.open(wide.toString(), 40, List.of(new ImageStep.EightBits()))).ints()).isEqualTo(block(raster).ints());
+assertThat(compute(LargeImages.openFullDepth(wide, 40)).floats()).isEqualTo(TestImages.floats(raster));
+assertThat(LargeImages.open(plain, 40).dtype()).isEqualTo(DType.INT);
         assertThatThrownBy(() -> LargeImages.apply(LargeImages.openFullDepth(wide, 40), new ImageStep.Blur(1)))
                 .hasMessageContaining("ints from 0 to 255");
     }

@@ -22,7 +22,7 @@ public final class EightBitImages {
     private EightBitImages() {}
 
     public static Decoded decode(Pixels pixels, List<Labelled> images, boolean skipsDamaged) throws IOException {
-        return ImageFiles.pixelsOf(withEightBits(pixels), images, skipsDamaged);
+        return ImageFiles.pixelsOfAny(withEightBits(pixels), images, skipsDamaged);
     }
 
     public static Decoded embed(Transform embedding, List<Labelled> images, boolean skipsDamaged) throws IOException {
@@ -34,7 +34,7 @@ public final class EightBitImages {
         Pixels pixels = withEightBits(Pixels.of(model.layout()));
         double[][] rows = new double[images.size()][];
         for (int i = 0; i < rows.length; i++) {
-            rows[i] = FittedImage.row(Image.read(images.get(i)), pixels, model.imagePreprocessing());
+            rows[i] = FittedImage.row(ImageFiles.withoutLayers(Image.read(images.get(i))), pixels, model.imagePreprocessing());
         }
         return model.predict(Rows.of(rows));
     }

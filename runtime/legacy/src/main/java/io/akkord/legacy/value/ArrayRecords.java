@@ -7,7 +7,7 @@ final class ArrayRecords {
 
     /** The tasks of a stored graph do not have the versions of their files. */
     static final Map<String, RecordChange> CHANGES = Map.of(
-            "io.akkord.array.store.StoredPart", RecordChange.ofMembers(part -> part, part -> part.without("version")));
+            "io.akkord.array.store.StoredPart", RecordChange.ofAdded("version"));
 
     private ArrayRecords() {}
 }

@@ -15,26 +15,22 @@ import org.jspecify.annotations.Nullable;
 /** The service through which the codec reads and hashes the values of earlier releases. */
 public final class EarlierValues implements OldValues {
 
-    /**
-     * These saves replaced existing data, which today's refuse unless they are told to, or could write without staging. These
-     * steps accepted unknown categories.
+/**
+     * These saves replaced existing data, which today's refuse unless they are told to, or could write without staging. The
+     * operations of learning accepted unknown categories, transparency and further pages.
      */
-    private static final Map<String, String> STORED_MEANINGS = Map.of(
-            "io.akkord.array.store.Stack#writePart",
-            "writeReplacement",
-            "io.akkord.array.store.StagedZarr#begin",
-            "beginReplacement",
-            "io.akkord.array.store.StagedZarr#write",
-            "writeStaged",
-            "io.akkord.image.ImageTasks#saveFile",
-            "replaceFile",
-            "io.akkord.image.ImageTasks#saveRaster",
-            "replaceRaster",
-            "io.akkord.image.TiffParts#write",
-            "writeReplacement",
-            "io.akkord.image.TiffParts#join", "joinReplacement",
-"io.akkord.learn.prepare.fitted.Indicators#of", "ofAny",
-"io.akkord.learn.prepare.fitted.CategoryCodes#of", "ofAny");
+    private static final Map<String, String> STORED_MEANINGS = Map.ofEntries(Map.entry("io.akkord.array.store.Stack#writePart", "writeReplacement"),
+Map.entry("io.akkord.array.store.StagedZarr#begin", "beginReplacement"),
+Map.entry("io.akkord.array.store.StagedZarr#write", "writeStaged"),
+Map.entry("io.akkord.image.ImageTasks#saveFile", "replaceFile"),
+Map.entry("io.akkord.image.ImageTasks#saveRaster", "replaceRaster"),
+Map.entry("io.akkord.image.TiffParts#write", "writeReplacement"),
+Map.entry("io.akkord.image.TiffParts#join", "joinReplacement"),
+Map.entry("io.akkord.learn.convert.ImageFiles#pixelsOf", "pixelsOfAny"),
+Map.entry("io.akkord.learn.convert.ImageFiles#embeddingsOf", "embeddingsOfAny"),
+Map.entry("io.akkord.learn.convert.ImagePredictions#ofFiles", "ofAnyFiles"),
+Map.entry("io.akkord.learn.prepare.fitted.Indicators#of", "ofAny"),
+Map.entry("io.akkord.learn.prepare.fitted.CategoryCodes#of", "ofAny"));
 
     @Override
     public Optional<Object> read(String className, int shape, Supplier<@Nullable Object> next, Records records) {

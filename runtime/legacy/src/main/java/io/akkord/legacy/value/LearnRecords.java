@@ -31,7 +31,7 @@ final class LearnRecords {
             RecordChange.ofMembers(LOGISTIC_BYTES::read, LOGISTIC_BYTES::write)),Map.entry(
             "io.akkord.learn.svm.Svm",
             RecordChange.ofMembers(svm -> SHARD_ROWS.read(svm).with("allowsCascade", true), svm -> SHARD_ROWS.write(svm).without("allowsCascade"))),Map.entry(
-"io.akkord.learn.evaluate.Judge", RecordChange.ofMembers(judge -> judge, judge -> judge.without("refusesUnknown", "refusesPositions"))),Map.entry(
+"io.akkord.learn.evaluate.Judge", RecordChange.ofAdded("refusesUnknown", "refusesPositions")),Map.entry(
             "io.akkord.learn.svm.LinearSvm",
             RecordChange.ofMembers(
                     svm -> SHARD_BYTES.read(svm).without("seed"),

@@ -22,4 +22,9 @@ public record RecordChange(BiFunction<OldRecord, OldValues.Records, Object> read
     public static RecordChange ofMembers(UnaryOperator<OldRecord> read, UnaryOperator<OldRecord> write) {
         return new RecordChange((stored, records) -> read.apply(stored).make(records), write);
     }
+
+    /** Returns the change of a record that has gained members, which are false or empty throughout a stored graph. */
+    static RecordChange ofAdded(String... members) {
+        return ofMembers(stored -> stored, present -> present.without(members));
+    }
 }

@@ -1,5 +1,10 @@
 package io.akkord.image.internal;
 
+import io.akkord.image.internal.kernel.Layers;
+import io.akkord.image.internal.format.Pages;
+import java.io.IOException;
+import java.util.stream.Stream;
+import java.util.Optional;
 import io.akkord.image.internal.format.ByteInput;
 import io.akkord.image.internal.format.ImageFormat;
 import io.akkord.image.internal.format.ImageHeader;
@@ -82,16 +87,16 @@ public final class EncodedImage {
     }
 
     /** Decodes the image and applies steps to it, with all its bits. If the first step shrinks a large JPEG, less is decoded. */
-    public <T> T decode(List<ImageStep> steps, Function<Picture, T> end) {
-        int reduction =
-                pixels() > LARGE_PIXELS && !steps.isEmpty() && steps.getFirst() instanceof ImageStep.Resize resize
-                        ? reductionFor(resize.width(), resize.height())
-                        : 1;
+public <T> T decode(List<ImageStep> steps, Function<Picture, T> end) {
+        Optional<ImageStep> first = steps.stream().dropWhile(Layers::isChoice).findFirst();
+        int reduction = pixels() > LARGE_PIXELS && first.orElse(null) instanceof ImageStep.Resize resize
+                ? reductionFor(resize.width(), resize.height())
+                : 1;
         return decode(true, reduction, steps, end);
     }
 
     public <T> T decode(boolean keepsDepth, int reduction, List<ImageStep> steps, Function<Picture, T> end) {
-        Picture picture = unpack(keepsDepth, reduction);
+        Picture picture = unpack(keepsDepth, reduction, Layers.of(steps));
         try {
             for (ImageStep step : steps) {
                 picture = picture.apply(step);
@@ -104,7 +109,43 @@ public final class EncodedImage {
         }
     }
 
-    private Picture unpack(boolean keepsDepth, int reduction) {
+    /** Returns for each page a file that begins with it, or nothing if there is only one. */
+    public Optional<Stream<byte[]>> pages() {
+        try {
+            return Pages.hasSeveral(new ByteInput(bytes)) ? Optional.of(Pages.ofTiff(bytes)) : Optional.empty();
+        } catch (IOException e) {
+            throw damaged("the pages of the image " + name + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Returns the file that a stored graph sees, to which transparency and further pages mean nothing. Other files and
+     * damaged ones stay as they are.
+     */
+    public static byte[] withoutLayers(String name, byte[] bytes) {
+        try {
+            EncodedImage image = new EncodedImage(name, bytes);
+            if (image.header.format() == ImageFormat.JPEG || image.isReadable()) {
+                return bytes;
+            }
+            try (Picture picture = image.unpack(true, 1, Layers.IGNORED)) {
+                return picture.encode("png", 100);
+            }
+        } catch (ImageException damaged) {
+            return bytes;
+        }
+    }
+
+    private boolean isReadable() {
+        try {
+            return decode(List.of(), _ -> true);
+        } catch (ImageException refused) {
+            return false;
+        }
+    }
+
+
+    private Picture unpack(boolean keepsDepth, int reduction, Layers layers) {
         if (pixels() / reduction / reduction > MOST_PIXELS) {
             throw damaged(
                     "the image " + name + " has " + width() + "x" + height() + " pixels, more than the " + MOST_PIXELS
@@ -112,7 +153,7 @@ public final class EncodedImage {
                     null);
         }
         try {
-            return Kernel.load().decode(name, bytes, new Decoding(MOST_PIXELS, keepsDepth, reduction));
+            return Kernel.load().decode(name, bytes, new Decoding(MOST_PIXELS, keepsDepth, reduction, layers));
         } catch (ImageException e) {
             throw damaged(String.valueOf(e.getMessage()), e);
         }

@@ -4,7 +4,7 @@ package io.akkord.image.raster;
  * Describes one image-to-image step of a pipeline. Coordinates are measured in pixels from the top left corner.
  * Constructors throw an {@link IllegalArgumentException} for invalid parameters.
  *
- * <p>Steps keep the 8 or 16 bits per sample of an image, except that thresholds, {@link Canny} and
+ * <p>Steps keep the 8 or 16 bits per sample of an image, except that thresholds, {@link Canny}, {@link EightBits} and
  * {@link RescaleIntensity} always produce 8 bits. Parameters use a scale from 0 (black) to 255 (white) at either depth,
  * so one level equals 257 values of a 16-bit image. Only {@link RescaleIntensity} takes the image's own values.
  *
@@ -244,6 +244,29 @@ public sealed interface ImageStep {
             require(low >= 0 && low < high, "lower end of the range", low, "0 to " + (high - 1));
         }
     }
+
+    /** Keeps the upper 8 bits of an image with 16 bits per sample, and leaves other images unchanged. */
+    record EightBits() implements ImageStep {}
+
+    /**
+     * Places an image on a background. Without this step, an image with transparent pixels is refused. It also drops the
+     * further channels of a TIFF file. Only {@link FirstPage} may come before it.
+     *
+     * @param rgb the color of the background, such as {@code 0xffffff} for white; a grayscale image takes its gray level
+     */
+    record Flatten(int rgb) implements ImageStep {
+        /** Creates a step, requiring a color from 0 to {@code 0xffffff}. */
+        public Flatten {
+            require(rgb >= 0 && rgb <= 0xffffff, "color", rgb, "0 to 0xffffff");
+        }
+    }
+
+    /**
+     * Takes the first page or frame of a file. Without this step, a file with several is refused. Only {@link Flatten} may
+     * come before it.
+     */
+    record FirstPage() implements ImageStep {}
+
 
     /** Specifies the maximum standard deviation of a Gaussian filter, in pixels. */
     double MOST_SIGMA = 500;

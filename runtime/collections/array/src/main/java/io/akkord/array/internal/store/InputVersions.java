@@ -55,6 +55,13 @@ private static final String UNKNOWN = "unknown";
                         () -> look(RuntimeSession.of(session).unrecorded(), graph, task));
     }
 
+    /** Returns whether a graph is known to exist, for a job whose tasks have the versions of their files. */
+    public static boolean isRepeated(Session session, String graph) {
+        return !Recorded.cannotRecordCollections() && Recorded.mayAdd("the check of the output of " + graph)
+                && Recorded.value("the graph " + graph, () -> state(RuntimeSession.of(session).unrecorded(), graph).isPresent());
+    }
+
+
     private static boolean look(Session session, String graph, Task<?> task) {
         boolean isRepeated = state(session, graph).isPresent();
         Sources sources = Sources.of(List.of(task));
@@ -139,7 +146,8 @@ private static String versionOf(Sources sources) {
                 .toList();
     }
 
-    private static String digest(List<String> versions) {
+    /** Returns a digest of some texts in any order. */
+    public static String digest(List<String> versions) {
         String text = versions.stream().sorted().collect(Collectors.joining("\n"));
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }

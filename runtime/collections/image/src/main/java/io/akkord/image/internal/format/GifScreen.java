@@ -1,5 +1,6 @@
 package io.akkord.image.internal.format;
 
+import java.util.Arrays;
 import io.akkord.image.raster.Raster;
 import java.awt.image.BufferedImage;
 import java.awt.image.IndexColorModel;
@@ -15,6 +16,10 @@ public final class GifScreen {
     private static final int HEADER = 13;
     private static final int EXTENSION = 0x21;
     private static final int IMAGE = 0x2c;
+private static final byte OPAQUE = -1;
+
+/** Transparent pixels have the color of the background. */
+public record Frame(Raster colours, Raster opacity) {}
 
     private final ImageInputStream in;
     private final int width;
@@ -37,8 +42,7 @@ public final class GifScreen {
         return new ImageHeader(ImageFormat.GIF, width, height, false, false);
     }
 
-    public Raster read() throws IOException {
-        Raster screen = screen();
+    public Frame read() throws IOException { Raster screen = screen(); Raster opacity = Raster.black(width, height, 1);
         seekImage();
         int left = in.readUnsignedShort();
         int top = in.readUnsignedShort();
@@ -47,18 +51,18 @@ public final class GifScreen {
             throw new IOException("its image reaches beyond its screen");
         }
         IndexColorModel colours = (IndexColorModel) image.getColorModel();
-        for (int y = 0; y < image.getHeight(); y++) {
+        Arrays.fill(opacity.pixels(), colours.getTransparentPixel() < 0 ? OPAQUE : 0);
+for (int y = 0; y < image.getHeight(); y++) {
             for (int x = 0; x < image.getWidth(); x++) {
                 int number = image.getRaster().getSample(x, y, 0);
                 if (number != colours.getTransparentPixel()) {
-                    set(screen, (top + y) * width + left + x, colours.getRGB(number));
+                    set(screen, (top + y) * width + left + x, colours.getRGB(number)); opacity.pixels()[(top + y) * width + left + x] = OPAQUE;
                 }
             }
         }
-        return screen;
-    }
+        return new Frame(screen, opacity); }
 
-    private Raster screen() throws IOException {
+ private Raster screen() throws IOException {
         Raster screen = Raster.black(width, height, 3);
         if (background < colours) {
             in.seek(HEADER + 3L * background);

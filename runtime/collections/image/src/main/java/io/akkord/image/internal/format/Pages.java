@@ -1,9 +1,11 @@
 package io.akkord.image.internal.format;
 
+import java.util.stream.Stream;
+import java.nio.ByteBuffer;
 import java.io.IOException;
 import javax.imageio.stream.ImageInputStream;
 
-/** Finds the further pages of a TIFF file and the further frames of an animation, which are not read. */
+/** Finds the further pages of a TIFF file and the further frames of an animation. */
 public final class Pages {
 
     private static final int WEBP_FLAGS = 20;
@@ -11,20 +13,22 @@ public final class Pages {
 
     private Pages() {}
 
-    public static void warnOfFurther(String name, ImageInputStream in) {
-        if (hasSeveral(in)) {
-            System.getLogger(Pages.class.getName())
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "The image " + name
-                                    + " has several pages or frames, but only the first is read. To use the others, split it into one file for each.");
+/** Returns for each page of a TIFF file a copy of the file that begins with it. */
+    public static Stream<byte[]> ofTiff(byte[] file) throws IOException {
+        ImageInputStream in = new ByteInput(file);
+        if (ImageFormat.of(in) != ImageFormat.TIFF) {
+            throw new UnknownFormatException("only a TIFF file can be split; take the first frame of an animation with the step new ImageStep.FirstPage()");
         }
+        return TiffTags.pages(in, Integer.MAX_VALUE).stream().map(directory -> {
+            ByteBuffer copy = ByteBuffer.wrap(file.clone()).order(in.getByteOrder());
+            return (copy.getShort(2) == BigTiff.VERSION ? copy.putLong(8, directory) : copy.putInt(4, directory.intValue())).array();
+        });
     }
 
-    private static boolean hasSeveral(ImageInputStream in) {
+    public static boolean hasSeveral(ImageInputStream in) {
         try {
             return switch (ImageFormat.of(in)) {
-                case TIFF -> TiffTags.hasSecondPage(in);
+                case TIFF -> TiffTags.pages(in, 2).size() > 1;
                 case GIF -> new GifScreen(in).hasSecondImage();
                 case PNG -> isAnimatedPng(in);
                 case WEBP -> isAnimatedWebp(in);

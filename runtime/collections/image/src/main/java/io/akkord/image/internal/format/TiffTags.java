@@ -1,5 +1,9 @@
 package io.akkord.image.internal.format;
 
+import java.util.HashSet;
+import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.util.HashMap;
@@ -21,7 +25,8 @@ public final class TiffTags {
     static final int SAMPLES = 277;
     static final int PLANES = 284;
     static final int PREDICTOR = 317;
-    static final int SAMPLE_FORMAT = 339;
+    public static final int EXTRA_SAMPLES = 338;
+static final int SAMPLE_FORMAT = 339;
 
     public static final int COLOUR_MAP = 320;
 
@@ -36,7 +41,7 @@ public final class TiffTags {
     static final int LONG8 = 16;
 
     private static final int MOST_TAGS = 4096;
-    private static final int MOST_DIRECTORIES = 64;
+
     private static final int SUBFILE_TYPE = 254;
     private static final int REDUCED_OR_MASK = 1 | 4;
     /** As many as a palette of 8 bits has; longer ones say where samples are. */
@@ -71,23 +76,26 @@ public final class TiffTags {
         return directory(in, at + (big ? in.readLong() : in.readUnsignedInt()), at, big);
     }
 
-    /** Whether a later directory is a page of its own. Thumbnails, the levels of a pyramid and masks are not. */
-    static boolean hasSecondPage(ImageInputStream in) throws IOException {
+/** Returns where the directories of the first pages begin. Thumbnails and masks are no pages. */
+    static List<Long> pages(ImageInputStream in, int most) throws IOException {
         in.seek(2);
         boolean big = in.readUnsignedShort() == BigTiff.VERSION;
-        TiffTags tags = read(in, 0);
-        for (int i = 0; i < MOST_DIRECTORIES; i++) {
-            in.seek(tags.end);
+        List<Long> pages = new ArrayList<>();
+        Set<Long> seen = new HashSet<>();
+        long link = big ? 8 : 4;
+        while (pages.size() < most) {
+            in.seek(link);
             long next = big ? in.readLong() : in.readUnsignedInt();
-            if (next == 0) {
-                return false;
+            if (next == 0 || !seen.add(next)) {
+                break;
             }
-            tags = directory(in, next, 0, big);
-            if ((tags.get(SUBFILE_TYPE, 0) & REDUCED_OR_MASK) == 0) {
-                return true;
+            TiffTags tags = directory(in, next, 0, big);
+            if (pages.isEmpty() || (tags.get(SUBFILE_TYPE, 0) & REDUCED_OR_MASK) == 0) {
+                pages.add(next);
             }
+            link = tags.end;
         }
-        return false;
+        return pages;
     }
 
     private static TiffTags directory(ImageInputStream in, long directory, long at, boolean big) throws IOException {

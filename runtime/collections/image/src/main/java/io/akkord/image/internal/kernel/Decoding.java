@@ -10,8 +10,9 @@ import io.akkord.image.internal.format.ImageHeader;
  * @param keepsDepth whether grey and RGB samples of more than 8 bits in a PNG or TIFF file are read as 16 bits;
  *     otherwise their upper 8 bits are kept
  * @param reduction 1, 2, 4 or 8, by which the sides of a JPEG are divided, rounding up; other formats ignore it
+ * @param layers what becomes of transparency and further pages
  */
-public record Decoding(long mostPixels, boolean keepsDepth, int reduction) {
+public record Decoding(long mostPixels, boolean keepsDepth, int reduction, Layers layers) {
 
     /** The largest reduction, at which a JPEG decoder computes one pixel per block. */
     public static final int MOST_REDUCTION = 8;

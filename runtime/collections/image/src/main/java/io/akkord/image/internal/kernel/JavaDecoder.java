@@ -1,5 +1,6 @@
 package io.akkord.image.internal.kernel;
 
+import java.util.Optional;
 import io.akkord.image.internal.format.ByteInput;
 import io.akkord.image.internal.format.GifScreen;
 import io.akkord.image.internal.format.ImageFormat;
@@ -46,16 +47,14 @@ public final class JavaDecoder {
      * Returns the first image of a file, with the mean of each square whose side is the reduction. The JDK can only skip
      * pixels, which would lose fine lines, so a reduced image is decoded in strips at full size.
      */
-    static Raster decode(byte[] encoded, ImageHeader header, int reduction, boolean keepsDepth) throws IOException {
-        if (reduction == 1) {
-            return decode(new ByteInput(encoded), header.isGrey(), new Rectangle(), keepsDepth);
-        }
+    static Raster decode(byte[] encoded, ImageHeader header, Decoding decoding) throws IOException { int reduction = decoding.reductionOf(header);
+if (reduction == 1) { return decode(new ByteInput(encoded), header.isGrey(), new Rectangle(), decoding.keepsDepth(), decoding.layers()); }
         Raster reduced = Raster.black(
                 (header.width() - 1) / reduction + 1, (header.height() - 1) / reduction + 1, header.isGrey() ? 1 : 3);
         int rows = Math.max(1, STRIP_PIXELS / header.width() / reduction) * reduction;
         for (int top = 0; top < header.height(); top += rows) {
             Rectangle strip = new Rectangle(0, top, header.width(), Math.min(rows, header.height() - top));
-            average(decode(new ByteInput(encoded), header.isGrey(), strip), reduction, reduced, top / reduction);
+            average(decode(new ByteInput(encoded), header.isGrey(), strip, false, decoding.layers()), reduction, reduced, top / reduction);
         }
         return reduced;
     }
@@ -77,23 +76,20 @@ public final class JavaDecoder {
         }
     }
 
+
+
     /**
-     * A part of the first image of a file, with 8 bits per sample.
+     * A part of the first image of a file, with the depth that {@link Decoding#keepsDepth} describes.
      *
      * @param isGrey as the header has it
      * @param part within the image; all of it if this is empty
-     * @throws IOException if the JDK does not read such an image, or it is damaged
+     * @throws IOException if the JDK does not read such an image, it is damaged, or its transparency is refused
      */
-    public static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part) throws IOException {
-        return decode(file, isGrey, part, false);
-    }
-
-    /** Decodes a part, with the depth that {@link Decoding#keepsDepth} describes. */
-    public static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part, boolean keepsDepth)
-            throws IOException {
+    public static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part, boolean keepsDepth, Layers layers) throws IOException {
         ImageFormat format = ImageFormat.of(file);
         if (format == ImageFormat.GIF) {
-            Raster whole = new GifScreen(file).read();
+            GifScreen.Frame frame = new GifScreen(file).read();
+Raster whole = layers.ignoresOpacity() ? frame.colours() : layers.flatten(frame.colours(), frame.opacity());
             return part.isEmpty() ? whole : Cropping.crop(whole, new Crop(part.x, part.y, part.width, part.height));
         }
         BufferedImage image = JdkReader.read(file, reader -> {
@@ -103,15 +99,15 @@ public final class JavaDecoder {
             }
             return reader.read(0, param);
         });
-        if (image.getType() == BufferedImage.TYPE_BYTE_GRAY && isGrey) {
-            return grey(image);
-        } else if (image.getType() == BufferedImage.TYPE_3BYTE_BGR && !isGrey) {
-            return bgr(image);
-        }
+        
         ColourModel meaning = format == ImageFormat.TIFF
                 ? ColourModel.of(image.getColorModel(), TiffTags.read(file, 0))
                 : ColourModel.of(image.getColorModel(), format == ImageFormat.JPEG);
-        return Samples.of(image, meaning, isGrey, keepsDepth && hasDepth(format));
+        Raster colours = image.getType() == BufferedImage.TYPE_BYTE_GRAY && isGrey ? grey(image)
+: image.getType() == BufferedImage.TYPE_3BYTE_BGR && !isGrey ? bgr(image)
+: Samples.of(image, meaning, isGrey, keepsDepth && hasDepth(format));
+Optional<Raster> opacity = layers.ignoresOpacity() ? Optional.empty() : Opacity.of(image, file, meaning.colours(), layers);
+return opacity.isPresent() ? layers.flatten(colours, opacity.get()) : colours;
     }
 
     private static Raster grey(BufferedImage image) {

@@ -12,7 +12,7 @@ public interface Kernel {
 
     /**
      * Decodes a file, upright however the camera was held. A grey image has one channel, and any other has red, green and blue.
-     * Transparency and colour profiles are ignored.
+     * Colour profiles are ignored.
      *
      * @param name for messages
      * @throws ImageException if it is no image, is damaged, or is too large
@@ -21,7 +21,7 @@ public interface Kernel {
 
     /** Decodes a file at its full size, with 8 bits per sample. */
     default Picture decode(String name, byte[] encoded, long mostPixels) {
-        return decode(name, encoded, new Decoding(mostPixels, false, 1));
+        return decode(name, encoded, new Decoding(mostPixels, false, 1, Layers.REFUSED));
     }
 
     /** Takes a copy of a raster. */

@@ -1,5 +1,8 @@
 package io.akkord.image.internal.kernel;
 
+import org.bytedeco.opencv.global.opencv_imgproc;
+import io.akkord.image.raster.ImageStep;
+import io.akkord.image.internal.format.PngChunks;
 import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_ANYCOLOR;
 import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_ANYDEPTH;
 import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_IGNORE_ORIENTATION;
@@ -33,25 +36,39 @@ final class OpenCvKernel implements Kernel {
     }
 
     @Override
-    public Picture decode(String name, byte[] encoded, Decoding decoding) {
+public Picture decode(String name, byte[] encoded, Decoding decoding) {
         ImageHeader header = decoding.check(name, encoded);
-        if (!header.isPlain()) {
-            return byJdk(name, encoded, decoding);
+        try {
+            decoding.layers().checkPages(new ByteInput(encoded));
+            boolean needsOpacity = !decoding.layers().ignoresOpacity();
+            return !header.isPlain() || (needsOpacity && hasClearColours(header, encoded))
+                    ? byJdk(name, encoded, decoding)
+                    : byOpenCv(name, encoded, header, decoding);
+        } catch (IOException e) {
+            throw new ImageException("the image " + name + " cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    /** OpenCV overlooks the transparent color of a grey PNG file. */
+    private static boolean hasClearColours(ImageHeader header, byte[] encoded) {
+        try {
+            return header.format() == ImageFormat.PNG && PngChunks.transparency(new ByteInput(encoded)).isPresent();
+        } catch (IOException | IndexOutOfBoundsException damaged) {
+            // The decoder reports it.
+            return false;
+        }
+    }
+
+    private Picture byOpenCv(String name, byte[] encoded, ImageHeader header, Decoding decoding) throws IOException {
         JpegEnd.check(name, encoded);
         // OpenCV cuts 16 bits of a PNG file to their upper bytes, but it would round those of a TIFF file.
-        boolean allBits =
-                header.format() == ImageFormat.TIFF || (header.format() == ImageFormat.PNG && decoding.keepsDepth());
-        Mat image = unpack(name, encoded, flags(decoding.reductionOf(header)) | (allBits ? IMREAD_ANYDEPTH : 0));
+        boolean allBits = header.format() == ImageFormat.TIFF || (header.format() == ImageFormat.PNG && decoding.keepsDepth());
+        boolean withOpacity = !decoding.layers().ignoresOpacity()
+                && (header.format() == ImageFormat.WEBP || (header.format() == ImageFormat.PNG && PngChunks.hasAlphaChannel(new ByteInput(encoded))));
+        Mat image = unpack(name, encoded, withOpacity ? opencv_imgcodecs.IMREAD_UNCHANGED : flags(decoding.reductionOf(header)) | (allBits ? IMREAD_ANYDEPTH : 0));
         if (!image.empty()) {
-            Pages.warnOfFurther(name, new ByteInput(encoded));
-            OpenCvPicture stored = new OpenCvPicture(image, image.channels() == 3);
-            if (stored.has16Bits() && !decoding.keepsDepth()) {
-                try (stored) {
-                    return Orientation.upright(stored.upperBytes(), encoded);
-                }
-            }
-            return Orientation.upright(stored, encoded);
+            OpenCvPicture stored = image.channels() == 4 ? flattened(image, decoding.layers()) : new OpenCvPicture(image, image.channels() == 3);
+            return Orientation.upright(decoding.keepsDepth() ? stored : stored.apply(new ImageStep.EightBits()), encoded);
         }
         image.close();
         if (header.format() == ImageFormat.TIFF) {
@@ -61,14 +78,30 @@ final class OpenCvKernel implements Kernel {
         throw new ImageException("the image " + name + " is damaged, or in a format that OpenCV does not know");
     }
 
+    private static OpenCvPicture flattened(Mat bgra, Layers layers) throws IOException {
+        Mat bgr = new Mat();
+        try (bgra; Mat alpha = new Mat()) {
+            opencv_core.extractChannel(bgra, alpha, 3);
+            opencv_imgproc.cvtColor(bgra, bgr, opencv_imgproc.COLOR_BGRA2BGR);
+            opencv_core.bitwise_not(alpha, alpha);
+            if (opencv_core.countNonZero(alpha) == 0) {
+                return new OpenCvPicture(bgr, true);
+            }
+            opencv_core.bitwise_not(alpha, alpha);
+            try (bgr) {
+                return OpenCvPicture.of(layers.flatten(OpenCvRasters.raster(bgr, true), OpenCvRasters.raster(alpha, false)));
+            }
+        }
+    }
+
     /** Decodes with the JDK's readers, for the files that OpenCV misreads or refuses. */
     Picture byJdk(String name, byte[] encoded, Decoding decoding) {
         ImageHeader header = decoding.check(name, encoded);
         JpegEnd.check(name, encoded);
-        Pages.warnOfFurther(name, new ByteInput(encoded));
+        
         Raster stored;
         try {
-            stored = JavaDecoder.decode(encoded, header, decoding.reductionOf(header), decoding.keepsDepth());
+            stored = JavaDecoder.decode(encoded, header, decoding);
         } catch (UnknownFormatException e) {
             throw new ImageException("the image " + name + " cannot be read: " + e.getMessage(), e);
         } catch (IOException | RuntimeException e) {

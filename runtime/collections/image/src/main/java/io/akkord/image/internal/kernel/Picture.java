@@ -26,17 +26,13 @@ public interface Picture extends AutoCloseable {
      */
     byte[] encode(String format, int quality);
 
-    /** Encodes like {@link #encode(String, int)}, and warns if the format drops half of the bits of the named image. */
-    default byte[] encode(String name, String format, int quality) {
-        byte[] encoded = encode(format, quality);
+/** Encodes like {@link #encode}, but refuses a format that would drop half of the bits. */
+    default byte[] encodeAllBits(String format, int quality) {
         if (has16Bits() && !Depth.isKeptBy(format)) {
-            System.getLogger(Picture.class.getName())
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "The image " + name + " has 16 bits per sample, but " + format
-                                    + " keeps only the upper 8, which makes 12-bit values almost black. Write PNG or TIFF, or apply ImageStep.RescaleIntensity first.");
+            throw new ImageException("it has 16 bits per sample, but " + format + " keeps only 8; write PNG or TIFF, or apply"
+                    + " ImageStep.EightBits, or RescaleIntensity if the values have 12 bits");
         }
-        return encoded;
+        return encode(format, quality);
     }
 
     boolean has16Bits();

@@ -1,5 +1,9 @@
 package io.akkord.image.internal.tile;
 
+import io.akkord.storage.StoredFile;
+import io.akkord.storage.Storage;
+import io.akkord.image.internal.kernel.Layers;
+import java.util.Optional;
 import io.akkord.api.Operation1;
 import io.akkord.array.Block;
 import io.akkord.array.Region;
@@ -16,8 +20,10 @@ import javax.imageio.stream.ImageInputStream;
  *
  * @param file absolute path or URL, the same on all workers
  * @param channels 1 or 3
+ * @param layers what becomes of transparency; without it, that is ignored
+ * @param version makes the tasks for a changed file other tasks
  */
-public record TileFile(String file, int width, int height, int channels) implements Operation1<Region, Block> {
+public record TileFile(String file, int width, int height, int channels, Optional<Layers> layers, Optional<String> version) implements Operation1<Region, Block> {
 
     private static final int COLOURS = 3;
 
@@ -31,9 +37,13 @@ public record TileFile(String file, int width, int height, int channels) impleme
      *
      * @throws ImageException if there is no such file, or no image in it that can be read by its parts
      */
-    public static TileFile of(String file) {
-        ImageHeader header = open(file, JavaDecoder::header);
-        return new TileFile(file, header.width(), header.height(), header.isGrey() ? 1 : COLOURS);
+public static TileFile of(String file, Layers layers) {
+        return open(file, in -> {
+            ImageHeader header = JavaDecoder.header(in);
+            layers.checkPages(in);
+            StoredFile stored = Storage.guarded().stat(file);
+            return new TileFile(file, header.width(), header.height(), header.isGrey() ? 1 : COLOURS, Optional.of(layers), Optional.of(stored.size() + " " + stored.version()));
+        });
     }
 
     private static <T> T open(String file, Use<T> use) {
@@ -71,6 +81,4 @@ public record TileFile(String file, int width, int height, int channels) impleme
             throw new ImageException("the image " + file + " has changed size since the graph was built: "
                     + header.width() + " x " + header.height() + " instead of " + width + " x " + height);
         }
-        return JavaDecoder.decode(in, channels == 1, part, keepsDepth);
-    }
-}
+        return JavaDecoder.decode(in, channels == 1, part, keepsDepth, layers.orElse(Layers.IGNORED)); } }

@@ -1,5 +1,6 @@
 package io.akkord.image.internal.tile;
 
+import io.akkord.image.internal.kernel.Layers;
 import io.akkord.api.Operation1;
 import io.akkord.array.Block;
 import io.akkord.array.Region;
@@ -22,10 +23,9 @@ public record UprightFile(TileFile stored, Orientation orientation) implements O
      *
      * @throws ImageException as {@link TileFile#of}
      */
-    public static UprightFile of(String path) {
-        TileFile stored = TileFile.of(path);
+    public static UprightFile of(String path, Layers layers) { TileFile stored = TileFile.of(path, layers);
         try (ImageInputStream in = StoredInput.open(path)) {
-            Pages.warnOfFurther(Storage.isUrl(path) ? Storage.resolve(path, "") : path, in);
+            
             return new UprightFile(stored, Orientation.of(in));
         } catch (IOException e) {
             throw new ImageException("the image " + path + " cannot be read: " + e.getMessage(), e);

@@ -28,7 +28,7 @@ class DecodingTest {
     }
 
     private static Raster decode(Kernel kernel, byte[] file, long mostPixels, int reduction) {
-        try (Picture picture = kernel.decode("photo", file, new Decoding(mostPixels, true, reduction))) {
+        try (Picture picture = kernel.decode("photo", file, new Decoding(mostPixels, true, reduction, Layers.IGNORED))) {
             return picture.raster();
         }
     }
@@ -77,6 +77,6 @@ class DecodingTest {
 
     @Test
     void aReductionThatDecodersLackIsRefused() {
-        assertThatThrownBy(() -> new Decoding(1, true, 3)).hasMessageContaining("use 1, 2, 4 or 8");
+        assertThatThrownBy(() -> new Decoding(1, true, 3, Layers.IGNORED)).hasMessageContaining("use 1, 2, 4 or 8");
     }
 }

@@ -86,7 +86,7 @@ class KernelsAgreeTest {
 
     private static void assertBothRead(byte[] file, Raster expected, String what) {
         for (Kernel kernel : List.of(Kernel.load(), new JdkDecoding())) {
-            try (Picture picture = kernel.decode(what, file, new Decoding(10_000, true, 1))) {
+            try (Picture picture = kernel.decode(what, file, new Decoding(10_000, true, 1, Layers.IGNORED))) {
                 assertThat(picture.raster()).as("%s by %s", what, kernel.name()).isEqualTo(expected);
             }
         }

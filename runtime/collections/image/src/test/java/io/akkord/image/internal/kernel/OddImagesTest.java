@@ -1,5 +1,9 @@
 package io.akkord.image.internal.kernel;
 
+import io.akkord.image.internal.tile.FullDepthFile;
+import io.akkord.array.DType;
+import io.akkord.array.Create;
+import io.akkord.array.Chunks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.array.Block;
@@ -52,10 +56,10 @@ class OddImagesTest {
             String name = "seed " + seed + ", " + image.name();
             Raster bytes = Depth.upperBytes(image.upright());
             for (Kernel kernel : List.of(Kernel.load(), new JdkDecoding())) {
-                try (Picture picture = kernel.decode(name, image.file(), 1000)) {
+                try (Picture picture = kernel.decode(name, image.file(), new Decoding(1000, false, 1, Layers.IGNORED))) {
                     assertSame(picture.raster(), bytes, name + " by " + kernel.name());
                 }
-                try (Picture picture = kernel.decode(name, image.file(), new Decoding(1000, true, 1))) {
+                try (Picture picture = kernel.decode(name, image.file(), new Decoding(1000, true, 1, Layers.IGNORED))) {
                     assertSame(picture.raster(), image.upright(), name + " with all bits by " + kernel.name());
                 }
             }
@@ -78,7 +82,10 @@ class OddImagesTest {
 
     private float[] valuesByParts(OddImage image, int side) throws IOException {
         try (InlineSession session = new InlineSession()) {
-            return LargeImages.openFullDepth(Files.write(folder.resolve("image"), image.file()), side)
+            UprightFile file = UprightFile.of(Files.write(folder.resolve("image"), image.file()).toString(), Layers.IGNORED);
+long[] size = file.size();
+Chunks chunks = file.stored().channels() == 1 ? Chunks.regular(size, side, side) : Chunks.regular(new long[] {size[0], size[1], 3}, side, side, 3);
+return Create.fromRegions(chunks, DType.FLOAT, new FullDepthFile(file))
                     .compute(session)
                     .floats();
         }
@@ -87,7 +94,7 @@ class OddImagesTest {
     /** The image put together from squares, each read by itself. */
     private Raster byParts(OddImage image, int side) throws IOException {
         UprightFile file = UprightFile.of(
-                Files.write(folder.resolve("image"), image.file()).toString());
+                Files.write(folder.resolve("image"), image.file()).toString(), Layers.IGNORED);
         int height = (int) file.size()[0];
         int width = (int) file.size()[1];
         int channels = file.stored().channels();

@@ -28,7 +28,7 @@ class SixteenBitsTest {
 
     private static final Raster COLOURS = TestImages.of(61, 47, 3, 1);
     private static final Raster GREYS = TestImages.of(61, 47, 1, 1);
-    private static final Decoding FULL = new Decoding(10_000, true, 1);
+    private static final Decoding FULL = new Decoding(10_000, true, 1, Layers.IGNORED);
 
     private static Raster apply(Raster raster, ImageStep step) {
         return TestImages.apply(Kernel.load(), raster, step);

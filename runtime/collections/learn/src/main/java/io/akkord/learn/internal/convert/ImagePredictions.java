@@ -33,6 +33,12 @@ public record ImagePredictions(PredictionColumns predicted, OnDamage onDamage) {
         return rows(model, Feed.map(files.iterator(), ImageFiles::read));
     }
 
+    /** Does the same in stored graphs, which ignore transparency and further pages. */
+    public Partition ofAnyFiles(Model model, List<StoredFile> files) throws IOException, SQLException {
+        return rows(model, Feed.map(files.iterator(), file -> ImageFiles.withoutLayers(ImageFiles.read(file))));
+    }
+
+
     public Partition ofImages(Model model, List<Image> images) throws IOException, SQLException {
         return rows(model, images.iterator());
     }
