@@ -151,7 +151,7 @@ def bounds(r):
         return near(size) if all(np.isfinite(x).all() for x in arrays) else np.inf
 
     def fitting(x):
-        """Numbers beyond the range of a whole type become anything."""
+        """NumPy leaves numbers beyond the range of a whole type to the processor, so it has no value to compare with."""
         most = {"i4": 2.0**31, "i8": 2.0**63}.get(r.dtype.str[1:], np.inf) if x.dtype.kind == "f" else np.inf
         return np.where(np.abs(x) < most, 0, np.inf) if most < np.inf else np.zeros(x.shape)
 
@@ -191,7 +191,8 @@ def bounds(r):
 
     def between(x, percents, axis):
         low, high = (np.percentile(f8(x), percents, axis=axis, method=method) for method in ("lower", "higher"))
-        endless = np.isnan(r) & ~np.isnan(low)  # an infinite neighbour counts here only if the place is beyond it
+        # Beside an infinity, NumPy's NaN comes from inf - inf or 0 * inf in its formula, and not from the data.
+        endless = np.isnan(r) & ~np.isnan(low)
         return np.where(endless, np.inf, near(np.maximum(mag(low), mag(high))))
 
     def covariances(x):

@@ -17,6 +17,7 @@ LEARNERS: dict[str, Any] = {
     "svc": SVC(C=2),
     "polynomial": SVC(kernel="poly", degree=2, coef0=1),
     "svr": SVR(),
+    # liblinear penalizes the intercept as if it were a coefficient, which the large scaling undoes.
     "linear-svc": LinearSVC(dual=False, tol=1e-8, intercept_scaling=100),
     "linear-svr": LinearSVR(dual=False, loss="squared_epsilon_insensitive", epsilon=0.1, tol=1e-8, intercept_scaling=100),
 }

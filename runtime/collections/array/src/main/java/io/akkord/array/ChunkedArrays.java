@@ -95,7 +95,6 @@ public final class ChunkedArrays {
         return ZarrArrays.open(ArrayFile.of(url), true);
     }
 
-
     /**
      * Opens an {@code .npy} file with chunks of about {@link Chunks#AUTO_BYTES}, reading only its header.
      *
@@ -160,7 +159,7 @@ public final class ChunkedArrays {
      */
     public void writeZarr(Chunked array, String url, int version) {
         ArrayFile directory = ArrayFile.of(url);
-write(ZarrArrays.saving(array, directory, version, overwrites), directory, _ -> Zarr.isComplete(directory));
+        write(ZarrArrays.saving(array, directory, version, overwrites), directory, _ -> Zarr.isComplete(directory));
     }
 
     /**
@@ -178,14 +177,18 @@ write(ZarrArrays.saving(array, directory, version, overwrites), directory, _ -> 
      * @see NumpyFiles#savingStack(Chunked, String)
      */
     public List<String> writeNpyStack(Chunked array, String url) {
-        return write(Task.gather(NumpyFiles.savingStack(array, url, overwrites)), ArrayFile.of(url), files -> Stack.isComplete(ArrayFile.of(url), files.size()));
+        return write(
+                Task.gather(NumpyFiles.savingStack(array, url, overwrites)),
+                ArrayFile.of(url),
+                files -> Stack.isComplete(ArrayFile.of(url), files.size()));
     }
 
-private interface OutputTest<T> {
+    private interface OutputTest<T> {
         boolean isComplete(T result) throws IOException;
     }
 
-    private <T> T write(Task<T> task, ArrayFile directory, OutputTest<T> output) { if (graph == null || !InputVersions.check(session, graph, task)) {
+    private <T> T write(Task<T> task, ArrayFile directory, OutputTest<T> output) {
+        if (graph == null || !InputVersions.check(session, graph, task)) {
             return run(task);
         }
         T result = run(task);
@@ -195,7 +198,7 @@ private interface OutputTest<T> {
     }
 
     /** Returns true, which a task records so that its replays do not look again. */
-private static <T> boolean requireOutput(String graph, ArrayFile directory, T result, OutputTest<T> output) {
+    private static <T> boolean requireOutput(String graph, ArrayFile directory, T result, OutputTest<T> output) {
         try {
             if (!output.isComplete(result)) {
                 throw InputVersions.refusal(graph, "its output " + directory + " or a part of it has been deleted");

@@ -18,7 +18,7 @@ public sealed interface Functions extends ArrayOperand permits Chunked {
         return Chunked.of(Expressions.cast(nodeOf(this), type));
     }
 
-/**
+    /**
      * Returns the elements of {@code then} where this array is true, and the elements of {@code otherwise} elsewhere,
      * like {@code np.where(this, then, otherwise)}.
      *

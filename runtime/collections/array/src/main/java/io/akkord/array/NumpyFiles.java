@@ -1,12 +1,12 @@
 package io.akkord.array;
 
-import io.akkord.array.internal.store.DaskInfo;
 import io.akkord.api.Operation2;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.array.internal.expr.Lowering;
 import io.akkord.array.internal.expr.Node;
 import io.akkord.array.internal.store.ArrayFile;
+import io.akkord.array.internal.store.DaskInfo;
 import io.akkord.array.internal.store.Npy;
 import io.akkord.array.internal.store.NpyShape;
 import io.akkord.array.internal.store.Npz;
@@ -100,8 +100,8 @@ public final class NumpyFiles {
                 file.type(),
                 chunks,
                 List.of(),
-                (chunk, lowering) ->
-                        Task.call(Npy::readPart, new StoredPart(name, file.type(), chunks.region(chunk), file.version()))));
+                (chunk, lowering) -> Task.call(
+                        Npy::readPart, new StoredPart(name, file.type(), chunks.region(chunk), file.version()))));
     }
 
     /** Implements {@link ChunkedArrays#npz}. */
@@ -144,7 +144,7 @@ public final class NumpyFiles {
     }
 
     /** Opens a directory of numbered files by path or URL, like {@link #openStack(Path)}. */
-public static Chunked openStack(String url) {
+    public static Chunked openStack(String url) {
         List<String> files = Recorded.value("the stack " + url, () -> filesOfStack(ArrayFile.of(url)));
         ArrayFile last = ArrayFile.of(files.getLast());
         return last.equals(ArrayFile.of(url).resolve(DaskInfo.NAME))
@@ -155,12 +155,17 @@ public static Chunked openStack(String url) {
     /** Dask stacks along any axis, and leaves the further files of a longer stack that it has overwritten. */
     private static Chunked stackOfDask(ArrayFile info, List<String> files) {
         Chunks chunks = Chunks.of(Recorded.value("the chunks in " + info.url(), () -> DaskInfo.chunks(info)));
-        int axis = IntStream.range(0, chunks.rank()).filter(each -> chunks.lengths(each).length > 1).findFirst().orElse(0);
-        Chunked[] parts = files.stream().limit(chunks.count()).map(NumpyFiles::openWhole).toArray(Chunked[]::new);
+        int axis = IntStream.range(0, chunks.rank())
+                .filter(each -> chunks.lengths(each).length > 1)
+                .findFirst()
+                .orElse(0);
+        Chunked[] parts =
+                files.stream().limit(chunks.count()).map(NumpyFiles::openWhole).toArray(Chunked[]::new);
         for (int i = 0; i < chunks.count(); i++) {
             if (i == parts.length || !Arrays.equals(parts[i].shape(), Shapes.toLongs(chunks.chunkShape(i)))) {
-                throw new IllegalArgumentException(info + " describes a stack with the chunks " + chunks + ", but " + i + ".npy "
-                        + (i == parts.length ? "is missing" : "has shape " + Shapes.text(parts[i].shape())) + "; save the stack again");
+                throw new IllegalArgumentException(info + " describes a stack with the chunks " + chunks + ", but " + i
+                        + ".npy " + (i == parts.length ? "is missing" : "has shape " + Shapes.text(parts[i].shape()))
+                        + "; save the stack again");
             }
         }
         return Create.concatenate(axis, parts);
@@ -168,12 +173,12 @@ public static Chunked openStack(String url) {
 
     /** Returns the numbered files in their order, followed by the description if Dask has written one. */
     private static List<String> filesOfStack(ArrayFile directory) {
-boolean hasInfo;
+        boolean hasInfo;
         Set<Integer> numbers = new TreeSet<>();
         try {
             List<String> names = directory.names();
-hasInfo = names.contains(DaskInfo.NAME);
-names.stream()
+            hasInfo = names.contains(DaskInfo.NAME);
+            names.stream()
                     .filter(name -> name.matches("(0|[1-9]\\d{0,8})\\.npy"))
                     .forEach(name -> numbers.add(Integer.parseInt(name.substring(0, name.indexOf('.')))));
         } catch (IOException e) {
@@ -190,8 +195,10 @@ names.stream()
             }
             files.add(directory.resolve(number + ".npy").url());
         }
-        if (hasInfo) { files.add(directory.resolve(DaskInfo.NAME).url()); }
-return files;
+        if (hasInfo) {
+            files.add(directory.resolve(DaskInfo.NAME).url());
+        }
+        return files;
     }
 
     /**

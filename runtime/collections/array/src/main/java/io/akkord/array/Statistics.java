@@ -1,14 +1,14 @@
 package io.akkord.array;
 
-import io.akkord.array.internal.kernel.Quantiles;
-import io.akkord.api.internal.Recorded;
 import static io.akkord.array.ArrayOperand.nodeOf;
 
+import io.akkord.api.internal.Recorded;
 import io.akkord.array.internal.expr.Cumulating;
 import io.akkord.array.internal.expr.Expressions;
 import io.akkord.array.internal.expr.Joining;
 import io.akkord.array.internal.expr.Node;
 import io.akkord.array.internal.expr.OrderStatistics;
+import io.akkord.array.internal.kernel.Quantiles;
 import io.akkord.array.internal.kernel.Reduction;
 import java.util.Arrays;
 
@@ -63,7 +63,7 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
         return Chunked.of(OrderStatistics.top(nodeOf(this), Math.abs(k), along(axis), k > 0));
     }
 
-/**
+    /**
      * Returns exact, linearly interpolated percentiles of all elements. More than 65,536 elements take two passes, between
      * which the workers keep or spill the chunks.
      *

@@ -61,9 +61,14 @@ public final class ZarrArrays {
         ZarrShape stored = Recorded.value("the Zarr array " + directory.url(), () -> ZarrShape.of(directory, isRaw));
         Chunks chunks = stored.shape().length == 0 ? Chunks.of() : Chunks.regular(stored.shape(), stored.part());
         String path = directory.url();
-        Chunked raw = Chunked.of(new Node("read-zarr", stored.type(), chunks, List.of(),
-(chunk, lowering) -> Task.call(Zarr::readPart, new StoredPart(path, stored.type(), chunks.region(chunk), stored.version()))));
-return stored.packing().map(packing -> packing.unpack(raw)).orElse(raw);
+        Chunked raw = Chunked.of(new Node(
+                "read-zarr",
+                stored.type(),
+                chunks,
+                List.of(),
+                (chunk, lowering) -> Task.call(
+                        Zarr::readPart, new StoredPart(path, stored.type(), chunks.region(chunk), stored.version()))));
+        return stored.packing().map(packing -> packing.unpack(raw)).orElse(raw);
     }
 
     /**

@@ -1,8 +1,5 @@
 package io.akkord.array;
 
-import java.util.function.Supplier;
-import java.util.List;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,10 +11,12 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.execution.inline.InlineSession;
-import io.akkord.storage.internal.testkit.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -100,7 +99,7 @@ class ChunkedArraysTest {
     }
 
     @Test
-void aFinishedWriteIsRefusedIfAPartOfItsOutputIsGone() throws IOException {
+    void aFinishedWriteIsRefusedIfAPartOfItsOutputIsGone() throws IOException {
         Map<String, Runnable> jobs = Map.of(
                 "zarr/c/1/1", () -> arrays.named("zarr").writeZarr(numbers(), at("zarr")),
                 "head/.zarray", () -> arrays.named("head").writeZarr(numbers(), at("head"), 2),
@@ -109,17 +108,20 @@ void aFinishedWriteIsRefusedIfAPartOfItsOutputIsGone() throws IOException {
             job.getValue().run();
             job.getValue().run();
             Files.delete(folder.resolve(job.getKey()));
-            assertThatThrownBy(job.getValue()::run).isInstanceOf(GraphRejectedException.class).hasMessageContaining("has been deleted");
+            assertThatThrownBy(job.getValue()::run)
+                    .isInstanceOf(GraphRejectedException.class)
+                    .hasMessageContaining("has been deleted");
         }
     }
 
     @Test
-void aGraphOfTheUserIsRefusedIfItsArrayWasReplaced() {
+    void aGraphOfTheUserIsRefusedIfItsArrayWasReplaced() {
         arrays.writeZarr(numbers(), at("in"));
         arrays.writeNpyStack(numbers(), at("stack"));
         List<Runnable> jobs = List.of(
                 () -> session.compute("zarr", arrays.zarr(at("in")).sum().task()),
-                () -> session.compute("stack", arrays.npyStack(at("stack")).sum().task()));
+                () -> session.compute(
+                        "stack", arrays.npyStack(at("stack")).sum().task()));
         jobs.forEach(Runnable::run);
         jobs.forEach(Runnable::run);
         arrays.overwrite().writeZarr(numbers().plus(1), at("in"));
@@ -148,10 +150,12 @@ void aGraphOfTheUserIsRefusedIfItsArrayWasReplaced() {
     }
 
     @Test
-void aRepeatedNamedCallIsRefusedIfAnInputHasChanged() throws IOException {
+    void aRepeatedNamedCallIsRefusedIfAnInputHasChanged() throws IOException {
         arrays.writeZarr(numbers(), at("in"));
         arrays.writeNpyStack(numbers(), at("stack"));
-        Supplier<Block> job = () -> arrays.named("job").compute(arrays.zarr(at("in")).plus(arrays.npyStack(at("stack"))).sum());
+        Supplier<Block> job = () -> arrays.named("job")
+                .compute(
+                        arrays.zarr(at("in")).plus(arrays.npyStack(at("stack"))).sum());
         assertThat(job.get()).isEqualTo(job.get());
 
         Files.delete(folder.resolve("in/c/1/1"));
@@ -173,7 +177,7 @@ void aRepeatedNamedCallIsRefusedIfAnInputHasChanged() throws IOException {
     }
 
     @Test
-void aTaskThatRepeatsANamedCallFailsIfItsInputHasChanged() {
+    void aTaskThatRepeatsANamedCallFailsIfItsInputHasChanged() {
         arrays.writeZarr(numbers(), at("in"));
         Task<String> job = Task.call(ChunkedArraysTest::sumOnce, at("in")).impure();
         assertThat(session.compute(job)).isEqualTo(session.compute(job));

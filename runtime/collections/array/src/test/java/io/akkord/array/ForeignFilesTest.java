@@ -1,6 +1,5 @@
 package io.akkord.array;
 
-import java.nio.file.StandardCopyOption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -76,7 +76,8 @@ class ForeignFilesTest {
                     .isEqualTo(Npy.read(folder.resolve("expected.npy")));
         });
         String packed = directory.resolve("zarr-2-packed/array").toString();
-        assertThat(ChunkedArrays.in(session).rawZarr(packed).compute(session).ints()).startsWith(735, 810, -32767);
+        assertThat(ChunkedArrays.in(session).rawZarr(packed).compute(session).ints())
+                .startsWith(735, 810, -32767);
     }
 
     @Test
@@ -93,27 +94,39 @@ class ForeignFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "\"scale_factor\": [1, 2]", "\"_FillValue\": \"none\"", "\"missing_value\": 0.5", "\"_Unsigned\": \"true\"", "\"_ARRAY_DIMENSIONS\": [\"x\"]"})
+    @ValueSource(
+            strings = {
+                "\"scale_factor\": [1, 2]",
+                "\"_FillValue\": \"none\"",
+                "\"missing_value\": 0.5",
+                "\"_Unsigned\": \"true\"",
+                "\"_ARRAY_DIMENSIONS\": [\"x\"]"
+            })
     void attributesWithoutOneMeaningAreRefusedUnlessTheStoredNumbersAreWanted(String attribute) throws IOException {
         Files.writeString(directory.resolve(".zarray"), SECOND);
         Files.writeString(directory.resolve(".zattrs"), "{" + attribute + "}");
         assertThatThrownBy(() -> ZarrArrays.open(directory)).hasMessageContaining("rawZarr");
-        assertThat(ChunkedArrays.in(session).rawZarr(directory.toString()).compute(session).longs()).containsExactly(0, 0);
+        assertThat(ChunkedArrays.in(session)
+                        .rawZarr(directory.toString())
+                        .compute(session)
+                        .longs())
+                .containsExactly(0, 0);
     }
 
     @Test
     void chunksUnderAnotherSeparatorAreNeverTakenForMissingOnes() throws IOException {
         Chunked numbers = Create.arange(16).reshape(4, 4).rechunk(2, 2);
         session.compute(ZarrArrays.saving(numbers, directory, 2));
-        Files.move(directory.resolve("1.0"), Files.createDirectory(directory.resolve("1")).resolve("0"));
+        Files.move(
+                directory.resolve("1.0"),
+                Files.createDirectory(directory.resolve("1")).resolve("0"));
         assertThat(ZarrArrays.open(directory).compute(session)).isEqualTo(numbers.compute(session));
 
         Path metadata = directory.resolve(".zarray");
         Files.writeString(metadata, Files.readString(metadata).replace("{", "{\"dimension_separator\": \"/\", "));
-        assertThatThrownBy(() -> ZarrArrays.open(directory).compute(session)).hasStackTraceContaining("has the separator \"/\"");
+        assertThatThrownBy(() -> ZarrArrays.open(directory).compute(session))
+                .hasStackTraceContaining("has the separator \"/\"");
     }
-
 
     @Test
     void anArchiveGivesTheArraysThatCanBeReadAndNamesTheOthers() throws Exception {

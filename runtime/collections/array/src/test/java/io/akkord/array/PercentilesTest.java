@@ -32,14 +32,19 @@ class PercentilesTest {
             Chunked x = Create.of(values);
             double[] expected = x.percentileAlong(0, PERCENTS).compute(session).doubles();
             for (int chunks : new int[] {2, 40}) {
-                assertThat(x.rechunk(COUNT / chunks + 1).percentile(PERCENTS).compute(session).doubles()).containsExactly(expected);
+                assertThat(x.rechunk(COUNT / chunks + 1)
+                                .percentile(PERCENTS)
+                                .compute(session)
+                                .doubles())
+                        .containsExactly(expected);
             }
         }
     }
 
     @Test
     void anApproximatePercentileIsNearInRank() {
-        double median = Create.arange(COUNT).approximatePercentile(50).compute(session).element(0);
+        double median =
+                Create.arange(COUNT).approximatePercentile(50).compute(session).element(0);
 
         assertThat(Math.abs(median - COUNT / 2.0)).isLessThan(2 + COUNT / 65_536.0);
     }

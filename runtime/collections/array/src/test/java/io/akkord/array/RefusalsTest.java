@@ -129,6 +129,7 @@ class RefusalsTest {
     void theConditionOfWhereMustBeBoolean() {
         Chunked x = Create.of(new double[] {275, 285});
 
-        assertThatThrownBy(() -> x.where(x.greater(280), Double.NaN)).hasMessageContaining("condition.where(then, otherwise)");
+        assertThatThrownBy(() -> x.where(x.greater(280), Double.NaN))
+                .hasMessageContaining("condition.where(then, otherwise)");
     }
 }

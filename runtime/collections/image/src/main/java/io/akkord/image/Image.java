@@ -1,7 +1,5 @@
 package io.akkord.image;
 
-import java.util.stream.Stream;
-import java.util.ArrayList;
 import io.akkord.image.internal.EncodedImage;
 import io.akkord.image.internal.Overlay;
 import io.akkord.image.internal.kernel.Cropping;
@@ -15,11 +13,13 @@ import io.akkord.image.raster.Raster;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Holds one image as a value that bags, tables and streams can contain. An image consists of a name and the bytes of an
@@ -99,7 +99,7 @@ public record Image(String name, byte[] bytes) {
         return OutputFiles.write(Storage.absolute(url), file, overwrites, "choose another name, or call replace");
     }
 
-byte[] encode(String ending, int quality, boolean refusesLoss) {
+    byte[] encode(String ending, int quality, boolean refusesLoss) {
         return encoded().decode(List.of(), picture -> OutputFiles.encode(picture, ending, quality, refusesLoss));
     }
 
@@ -133,15 +133,18 @@ byte[] encode(String ending, int quality, boolean refusesLoss) {
      * @throws ImageException if the file is an animation
      */
     public List<Image> pages(ImageStep... steps) {
-        ImageStep[] ofPage = Stream.concat(Stream.of(new ImageStep.FirstPage()), Stream.of(steps)).toArray(ImageStep[]::new);
+        ImageStep[] ofPage = Stream.concat(Stream.of(new ImageStep.FirstPage()), Stream.of(steps))
+                .toArray(ImageStep[]::new);
         List<Image> pages = new ArrayList<>();
-        encoded().pages().ifPresentOrElse(
-                files -> files.forEachOrdered(file -> pages.add(new Image(name, file).with(ofPage)
-                        .withName(name.replaceFirst("(\\.[^./]*)?$", "-" + (pages.size() + 1) + "$0")))),
-                () -> pages.add(steps.length == 0 ? this : with(steps)));
+        encoded()
+                .pages()
+                .ifPresentOrElse(
+                        files -> files.forEachOrdered(file -> pages.add(new Image(name, file)
+                                .with(ofPage)
+                                .withName(name.replaceFirst("(\\.[^./]*)?$", "-" + (pages.size() + 1) + "$0")))),
+                        () -> pages.add(steps.length == 0 ? this : with(steps)));
         return List.copyOf(pages);
     }
-
 
     /** Returns the same image under another name. */
     public Image withName(String other) {

@@ -1,6 +1,5 @@
 package io.akkord.image;
 
-import java.util.Optional;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
 import io.akkord.api.Operation4;
@@ -16,6 +15,7 @@ import io.akkord.image.segment.Segments;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +43,8 @@ public final class ImageBag {
     private final Work work;
     private final boolean overwrites;
 
-    ImageBag(List<ImageSource> sources, List<String> leftOut, Optional<String> inputs) { this(sources, leftOut, new Work(List.of(), MOST_PIXELS, OnDamage.FAIL, inputs), false);
+    ImageBag(List<ImageSource> sources, List<String> leftOut, Optional<String> inputs) {
+        this(sources, leftOut, new Work(List.of(), MOST_PIXELS, OnDamage.FAIL, inputs), false);
     }
 
     private ImageBag(List<ImageSource> sources, List<String> leftOut, Work work, boolean overwrites) {

@@ -1,8 +1,7 @@
 package io.akkord.image;
 
-import io.akkord.array.internal.store.InputVersions;
-import java.util.Optional;
 import io.akkord.api.internal.os.LocalPath;
+import io.akkord.array.internal.store.InputVersions;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -22,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -62,8 +62,12 @@ final class ImagePaths {
     /** In a glob, {@code **}{@code /} stands for any number of directories, or none. */
     static Found<String> names(String given, Scope scope) {
         ImagePaths search = new ImagePaths(given, scope);
-Found<String> found = search.find(name -> name);
-return new Found<>(found.images, found.leftOut, Optional.of(InputVersions.digest(found.images.stream().map(search::versionOf).toList())));
+        Found<String> found = search.find(name -> name);
+        return new Found<>(
+                found.images,
+                found.leftOut,
+                Optional.of(InputVersions.digest(
+                        found.images.stream().map(search::versionOf).toList())));
     }
 
     static Found<StoredFile> files(String given, Scope scope) {
@@ -76,7 +80,8 @@ return new Found<>(found.images, found.leftOut, Optional.of(InputVersions.digest
             List<String> images = Storage.isUrl(text) ? ofUrl() : ofPath();
             return new Found<>(
                     images.stream().map(form).toList(),
-                    leftOut.stream().sorted().toList(), Optional.empty());
+                    leftOut.stream().sorted().toList(),
+                    Optional.empty());
         } catch (IOException | UncheckedIOException e) {
             throw new ImageException("the images " + FileNames.bare(text) + " cannot be listed: " + e.getMessage(), e);
         }
@@ -100,7 +105,6 @@ return new Found<>(found.images, found.leftOut, Optional.of(InputVersions.digest
             return FileNames.bare(name);
         }
     }
-
 
     private List<String> ofPath() throws IOException {
         if (isGlob(text) && !Location.of(text).canExist()) {

@@ -1,6 +1,5 @@
 package io.akkord.image;
 
-import java.util.Optional;
 import io.akkord.api.Operation1;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.bag.internal.flow.Feed;
@@ -15,6 +14,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.concurrent.ExecutionException;
@@ -38,8 +38,6 @@ final class ImageReading {
         return new Image(image.name(), EncodedImage.withoutLayers(image.name(), image.bytes()));
     }
 
-
-
     /**
      * Reads listed files one after the other.
      *
@@ -49,13 +47,15 @@ final class ImageReading {
         @Override
         public Stream<Image> apply(Stream<StoredFile> files) {
             Prefetch images = new Prefetch(files.iterator());
-            return StreamSupport.stream(Spliterators.spliteratorUnknownSize(images, Spliterator.ORDERED), false).map(image -> keepsLayers ? image : withoutLayers(image))
+            return StreamSupport.stream(Spliterators.spliteratorUnknownSize(images, Spliterator.ORDERED), false)
+                    .map(image -> keepsLayers ? image : withoutLayers(image))
                     .onClose(() -> images.requests.forEach(request -> request.image.cancel(true)));
         }
     }
 
     /** Reads a file of an {@link ImageBag} and applies its steps. A damaged file fails where its image is used. */
-    record OfPipeline(List<ImageStep> steps, boolean keepsLayers, Optional<String> inputs) implements Operation1<String, Image> {
+    record OfPipeline(List<ImageStep> steps, boolean keepsLayers, Optional<String> inputs)
+            implements Operation1<String, Image> {
         @Override
         public Image apply(String file) throws IOException {
             Image image = keepsLayers ? Image.read(file) : withoutLayers(Image.read(file));

@@ -3,7 +3,6 @@ package io.akkord.image;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.image.feature.Feature;
 import io.akkord.image.feature.KeyPoints;
-import io.akkord.image.internal.kernel.Decoding;
 import io.akkord.image.internal.kernel.Kernel;
 import io.akkord.image.internal.kernel.OrbFeatures;
 import io.akkord.image.internal.kernel.Picture;
@@ -90,7 +89,7 @@ final class ImageTasks {
     private static <T> Processed<T> onFile(Work work, String file, Function<Picture, T> end) {
         Picture read;
         try {
-            
+
             read = Kernel.load().decode(file, bytes(file), work.decoding());
         } catch (IOException | ImageException e) {
             String why = e instanceof ImageException
@@ -141,8 +140,7 @@ final class ImageTasks {
     private static Saved save(Work work, Picture picture, Target place, boolean overwrites) {
         String target = place.file();
         String ending = target.substring(target.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
-        byte[] encoded =
-                OutputFiles.encode(picture, ending, place.quality(), work.refusesLoss());
+        byte[] encoded = OutputFiles.encode(picture, ending, place.quality(), work.refusesLoss());
         try {
             return OutputFiles.write(target, encoded, overwrites, "save to another directory, or call overwrite()");
         } catch (IOException e) {

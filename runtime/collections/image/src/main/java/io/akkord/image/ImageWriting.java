@@ -1,23 +1,23 @@
 package io.akkord.image;
 
-import io.akkord.array.internal.store.InputVersions;
-import java.nio.file.NoSuchFileException;
-import java.io.UncheckedIOException;
-import java.util.stream.Collectors;
-import java.util.Set;
 import io.akkord.api.Operation1;
 import io.akkord.api.Task;
 import io.akkord.api.internal.TaskSearch;
+import io.akkord.array.internal.store.InputVersions;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.store.Location;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes one image to a directory. Writing it again does no harm, because the file then has the same bytes. */
@@ -79,9 +79,12 @@ record ImageWriting(String folder, String ending, int quality, boolean overwrite
     /** Returns true, which a task records so that its replays do not look again. */
     boolean requireWritten(String graph, List<Saved> written) {
         try {
-            Set<String> present = Storage.guarded().files(folder, Integer.MAX_VALUE).stream().map(StoredFile::url).collect(Collectors.toSet());
+            Set<String> present = Storage.guarded().files(folder, Integer.MAX_VALUE).stream()
+                    .map(StoredFile::url)
+                    .collect(Collectors.toSet());
             for (Saved saved : written) {
-                if (!present.contains(saved.file()) && Storage.guarded().find(saved.file()).isEmpty()) {
+                if (!present.contains(saved.file())
+                        && Storage.guarded().find(saved.file()).isEmpty()) {
                     throw InputVersions.refusal(graph, "its output " + saved.file() + " has been deleted");
                 }
             }

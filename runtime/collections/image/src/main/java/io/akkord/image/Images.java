@@ -1,14 +1,14 @@
 package io.akkord.image;
 
-import io.akkord.array.internal.store.InputVersions;
-import io.akkord.image.internal.kernel.Layers;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
+import io.akkord.array.internal.store.InputVersions;
 import io.akkord.bag.Bag;
 import io.akkord.bag.Bags;
 import io.akkord.image.internal.kernel.Decoding;
 import io.akkord.image.internal.kernel.Kernel;
+import io.akkord.image.internal.kernel.Layers;
 import io.akkord.image.internal.kernel.Picture;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.Raster;
@@ -164,9 +164,11 @@ public final class Images {
         writing.requireApartFromInputsOf(images.tasks().count());
         Bag<Processed<Saved>> written = images.map(writing);
         Optional<String> repeated = graph.filter(name -> InputVersions.isRepeated(session, name));
-List<Saved> saved = ImageWriting.distinctFiles(graph.map(written::named).orElse(written).toList());
-repeated.ifPresent(name -> Recorded.value("the output of the graph " + name, () -> writing.requireWritten(name, saved)));
-return saved;
+        List<Saved> saved = ImageWriting.distinctFiles(
+                graph.map(written::named).orElse(written).toList());
+        repeated.ifPresent(
+                name -> Recorded.value("the output of the graph " + name, () -> writing.requireWritten(name, saved)));
+        return saved;
     }
 
     /**
@@ -186,14 +188,14 @@ return saved;
     public static ImageBag files(String... filesFoldersOrGlobs) {
         List<ImageSource> sources = new ArrayList<>();
         List<String> leftOut = new ArrayList<>();
-List<String> versions = new ArrayList<>();
+        List<String> versions = new ArrayList<>();
         for (String text : filesFoldersOrGlobs) {
             ImagePaths.Found<String> found =
                     Recorded.value("the images in " + text, () -> ImagePaths.names(text, ImagePaths.Scope.DIRECTORY));
             LeftOut.say(text, found.leftOut());
             found.images().forEach(path -> sources.add(ImageSource.file(path)));
             leftOut.addAll(found.leftOut());
-found.version().ifPresent(versions::add);
+            found.version().ifPresent(versions::add);
         }
         return new ImageBag(sources, leftOut, Optional.of(InputVersions.digest(versions)));
     }
@@ -217,7 +219,8 @@ found.version().ifPresent(versions::add);
      * @throws io.akkord.image.raster.ImageException if the image is damaged or exceeds {@link ImageBag#MOST_PIXELS}
      */
     public static Raster decode(String name, byte[] encoded) {
-        try (Picture picture = Kernel.load().decode(name, encoded, new Decoding(ImageBag.MOST_PIXELS, true, 1, Layers.REFUSED))) {
+        try (Picture picture =
+                Kernel.load().decode(name, encoded, new Decoding(ImageBag.MOST_PIXELS, true, 1, Layers.REFUSED))) {
             return picture.raster();
         }
     }

@@ -1,6 +1,5 @@
 package io.akkord.image;
 
-import io.akkord.image.internal.kernel.Layers;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
 import io.akkord.api.Task;
@@ -11,6 +10,7 @@ import io.akkord.array.Chunked;
 import io.akkord.array.Chunks;
 import io.akkord.array.Create;
 import io.akkord.array.DType;
+import io.akkord.image.internal.kernel.Layers;
 import io.akkord.image.internal.kernel.Orientation;
 import io.akkord.image.internal.tile.FullDepthFile;
 import io.akkord.image.internal.tile.StepRadius;
@@ -58,7 +58,7 @@ public final class LargeImages {
     }
 
     /** Opens an image by path or URL, like {@link #open(Path, int)}. */
-public static Chunked open(String url, int side) {
+    public static Chunked open(String url, int side) {
         return open(url, side, List.of());
     }
 
@@ -70,7 +70,9 @@ public static Chunked open(String url, int side) {
     public static Chunked open(String url, int side, List<ImageStep> losses) {
         UprightFile source = header(url, losses, !losses.contains(new ImageStep.EightBits()));
         return Create.fromRegions(
-                chunks(source, side), DType.INT, source.orientation() == Orientation.UPRIGHT ? source.stored() : source);
+                chunks(source, side),
+                DType.INT,
+                source.orientation() == Orientation.UPRIGHT ? source.stored() : source);
     }
 
     /**
@@ -85,7 +87,7 @@ public static Chunked open(String url, int side) {
     }
 
     /** Opens an image by path or URL, like {@link #openFullDepth(Path, int)}. */
-public static Chunked openFullDepth(String url, int side) {
+    public static Chunked openFullDepth(String url, int side) {
         return openFullDepth(url, side, List.of());
     }
 
@@ -103,15 +105,22 @@ public static Chunked openFullDepth(String url, int side) {
     }
 
     private static UprightFile header(String url, List<ImageStep> losses, boolean refusesDepth) {
-List<ImageStep> choices = losses.stream().filter(step -> !(step instanceof ImageStep.EightBits)).toList();
-if (!choices.stream().allMatch(Layers::isChoice)) { throw new IllegalArgumentException("an image cannot be opened with " + losses + "; pass other steps than EightBits, FirstPage and Flatten to apply"); }
+        List<ImageStep> choices = losses.stream()
+                .filter(step -> !(step instanceof ImageStep.EightBits))
+                .toList();
+        if (!choices.stream().allMatch(Layers::isChoice)) {
+            throw new IllegalArgumentException("an image cannot be opened with " + losses
+                    + "; pass other steps than EightBits, FirstPage and Flatten to apply");
+        }
         String path = Storage.isUrl(url)
                 ? Storage.absolute(url)
                 : LocalPath.withSlashes(FileNames.path(url).toAbsolutePath().toString());
         return Recorded.value("the header of the image " + path, () -> {
             UprightFile source = UprightFile.of(path, Layers.of(choices));
             if (refusesDepth && source.stored().losesBits()) {
-throw new ImageException("the image " + FileNames.bare(path) + " has more than 8 bits per sample; keep them with LargeImages.openFullDepth, or give ImageStep.EightBits to open");
+                throw new ImageException(
+                        "the image " + FileNames.bare(path)
+                                + " has more than 8 bits per sample; keep them with LargeImages.openFullDepth, or give ImageStep.EightBits to open");
             }
             return source;
         });

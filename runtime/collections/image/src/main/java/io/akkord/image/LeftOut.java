@@ -48,7 +48,7 @@ final class LeftOut {
         }
         int dot = name.lastIndexOf('.');
         String ending = dot < 0 ? "without an extension" : name.substring(dot).toLowerCase(Locale.ROOT);
-        
+
         return ImagePaths.isImage(name) || isHeif(name) ? ending + " (hidden, or broken links)" : ending;
     }
 }

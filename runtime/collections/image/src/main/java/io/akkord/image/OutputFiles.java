@@ -1,7 +1,7 @@
 package io.akkord.image;
 
-import io.akkord.image.internal.kernel.Picture;
 import io.akkord.api.internal.os.LocalPath;
+import io.akkord.image.internal.kernel.Picture;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;

@@ -1,6 +1,5 @@
 package io.akkord.image;
 
-import java.util.Optional;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.api.internal.WorkerEnvironment;
 import io.akkord.array.Block;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import javax.imageio.IIOImage;

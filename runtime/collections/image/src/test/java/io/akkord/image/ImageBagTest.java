@@ -192,9 +192,11 @@ class ImageBagTest {
                 .extracting(file -> Path.of(file).getFileName().toString())
                 .containsExactly("._a.JPG", "notes");
         assertThat(LeftOut.kinds(bag.leftOut()))
-                .isEqualTo(
-                        "1 ._* (attributes that macOS keeps), 1 without an extension");
-        assertThat(session.compute(bag.onDamage(OnDamage.SKIP).rasters())).hasSize(6).filteredOn(Processed::isDamaged).hasSize(2);
+                .isEqualTo("1 ._* (attributes that macOS keeps), 1 without an extension");
+        assertThat(session.compute(bag.onDamage(OnDamage.SKIP).rasters()))
+                .hasSize(6)
+                .filteredOn(Processed::isDamaged)
+                .hasSize(2);
         assertThat(Images.files(folder + "/*.JPG").names()).hasSize(1);
     }
 

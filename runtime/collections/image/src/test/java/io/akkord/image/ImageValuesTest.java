@@ -1,9 +1,9 @@
 package io.akkord.image;
 
-import io.akkord.api.GraphRejectedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Session;
 import io.akkord.bag.Bag;
 import io.akkord.bag.Bags;
@@ -14,7 +14,6 @@ import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Mask;
 import io.akkord.image.raster.Raster;
 import io.akkord.storage.Storage;
-import io.akkord.storage.internal.testkit.Warnings;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -215,14 +214,15 @@ class ImageValuesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"tiff", "gif"})
-void aFileWithSeveralPagesIsRefusedUnlessTheFirstIsAskedFor(String format) throws IOException {
+    void aFileWithSeveralPagesIsRefusedUnlessTheFirstIsAskedFor(String format) throws IOException {
         Path several = withPages(format, 2);
         Image image = Image.read(several.toString());
         List<ImageStep> first = List.of(new ImageStep.FirstPage());
 
         assertThatThrownBy(image::raster).hasMessageContainingAll("several pages", "FirstPage");
         assertThatThrownBy(() -> LargeImages.open(several, 8)).hasMessageContaining("several pages");
-        assertThat(image.raster(new ImageStep.FirstPage())).isEqualTo(Image.read(withPages(format, 1).toString()).raster());
+        assertThat(image.raster(new ImageStep.FirstPage()))
+                .isEqualTo(Image.read(withPages(format, 1).toString()).raster());
         assertThat(LargeImages.open(several.toString(), 8, first).shape()).startsWith(4, 4);
     }
 
@@ -230,7 +230,9 @@ void aFileWithSeveralPagesIsRefusedUnlessTheFirstIsAskedFor(String format) throw
     void aTiffFileIsSplitIntoItsPages() throws IOException {
         Image single = Image.read(withPages("tiff", 1).toString());
 
-        assertThat(Image.read(withPages("tiff", 3).toString()).withName("a.b/fax.tif").pages())
+        assertThat(Image.read(withPages("tiff", 3).toString())
+                        .withName("a.b/fax.tif")
+                        .pages())
                 .extracting(page -> page.name() + " " + page.width())
                 .containsExactly("a.b/fax-1.tif 4", "a.b/fax-2.tif 5", "a.b/fax-3.tif 6");
         assertThat(single.pages()).containsExactly(single);
@@ -268,7 +270,7 @@ void aFileWithSeveralPagesIsRefusedUnlessTheFirstIsAskedFor(String format) throw
     }
 
     @Test
-void aFormatWithEightBitsIsRefusedForSixteen() throws IOException {
+    void aFormatWithEightBitsIsRefusedForSixteen() throws IOException {
         Image deep = Image.of("deep", Raster.of16Bits(2, 1, 1, new short[] {300, 4000}));
         String bitmap = folder.resolve("a.bmp").toString();
 

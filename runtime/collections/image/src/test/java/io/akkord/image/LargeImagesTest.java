@@ -21,9 +21,7 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
@@ -257,10 +255,13 @@ class LargeImagesTest {
         Raster raster = TestImages.of16Bits(WIDTH, HEIGHT, 3, 1);
         Path wide = Files.write(folder.resolve("wide"), TestImages.encode(raster, format));
         Path plain = Files.write(folder.resolve("plain"), TestImages.encode(TestImages.of(9, 9, 3, 1), format));
-        assertThatThrownBy(() -> LargeImages.open(wide, 40)).hasMessageContainingAll("/wide has more than 8 bits", "openFullDepth");
-assertThat(compute(LargeImages.open(wide.toString(), 40, List.of(new ImageStep.EightBits()))).ints()).isEqualTo(block(raster).ints());
-assertThat(compute(LargeImages.openFullDepth(wide, 40)).floats()).isEqualTo(TestImages.floats(raster));
-assertThat(LargeImages.open(plain, 40).dtype()).isEqualTo(DType.INT);
+        assertThatThrownBy(() -> LargeImages.open(wide, 40))
+                .hasMessageContainingAll("/wide has more than 8 bits", "openFullDepth");
+        assertThat(compute(LargeImages.open(wide.toString(), 40, List.of(new ImageStep.EightBits())))
+                        .ints())
+                .isEqualTo(block(raster).ints());
+        assertThat(compute(LargeImages.openFullDepth(wide, 40)).floats()).isEqualTo(TestImages.floats(raster));
+        assertThat(LargeImages.open(plain, 40).dtype()).isEqualTo(DType.INT);
         assertThatThrownBy(() -> LargeImages.apply(LargeImages.openFullDepth(wide, 40), new ImageStep.Blur(1)))
                 .hasMessageContaining("ints from 0 to 255");
     }

@@ -46,7 +46,8 @@ class TransparencyTest {
 
     private static void assertShows(int[] samples, Raster expected) {
         int repeats = expected.pixels().length / samples.length;
-        assertThat(IntStream.range(0, expected.pixels().length).map(at -> Math.abs(samples[at / repeats] - expected.value(at))))
+        assertThat(IntStream.range(0, expected.pixels().length)
+                        .map(at -> Math.abs(samples[at / repeats] - expected.value(at))))
                 .allMatch(difference -> difference <= 1);
     }
 
@@ -61,19 +62,29 @@ class TransparencyTest {
         boolean isReadByRegion = !file.endsWith(".webp");
 
         assertShows(samples(image.raster(ON_GREY)), expected);
-        assertShows(samples(session.compute(Images.files(file).with(ON_GREY).rasters()).getFirst().value()), expected);
+        assertShows(
+                samples(session.compute(Images.files(file).with(ON_GREY).rasters())
+                        .getFirst()
+                        .value()),
+                expected);
         if (isReadByRegion) {
-            assertShows(LargeImages.open(file, 4, List.of(ON_GREY)).compute(session).ints(), expected);
+            assertShows(
+                    LargeImages.open(file, 4, List.of(ON_GREY)).compute(session).ints(), expected);
         }
         if (image.name().startsWith("opaque")) {
             assertShows(samples(image.raster()), expected);
             return;
         }
         assertThat(image.process(Image::raster).damage()).contains(image.name(), "transparent pixels", "Flatten");
-        assertThatThrownBy(() -> session.compute(Images.files(file).rasters())).hasMessageContaining("transparent pixels");
+        assertThatThrownBy(() -> session.compute(Images.files(file).rasters()))
+                .hasMessageContaining("transparent pixels");
         if (isReadByRegion) {
-            assertThatThrownBy(() -> LargeImages.open(file, 4).compute(session)).hasMessageContaining("transparent pixels");
+            assertThatThrownBy(() -> LargeImages.open(file, 4).compute(session))
+                    .hasMessageContaining("transparent pixels");
         }
-        assertThat(new Image("stored", EncodedImage.withoutLayers("stored", image.bytes())).raster().width()).isEqualTo(9);
+        assertThat(new Image("stored", EncodedImage.withoutLayers("stored", image.bytes()))
+                        .raster()
+                        .width())
+                .isEqualTo(9);
     }
 }

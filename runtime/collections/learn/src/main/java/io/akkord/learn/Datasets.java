@@ -67,7 +67,7 @@ public final class Datasets {
      * Creating the dataset fails if its files have changed since the name was first used. Datasets from
      * Java arrays do not need a name.
      *
-     * <p>An unnamed dataset is stored again on every run of the program. 
+     * <p>An unnamed dataset is stored again on every run of the program.
      *
      * @param graph the name of the graph that stores the rows; use a separate name for each dataset
      * @see Dataset#delete
@@ -160,7 +160,7 @@ public final class Datasets {
         return ImageFiles.list(session, place);
     }
 
-void checkArrayFiles(Task<?> partitions) {
+    void checkArrayFiles(Task<?> partitions) {
         try {
             name.ifPresent(graph -> InputVersions.check(session, graph.value(), partitions));
         } catch (GraphRejectedException refused) {

@@ -66,7 +66,7 @@ public final class Inference {
     private final Target target;
     private final boolean withProbabilities;
     private final OnDamage onDamage;
-private final boolean byPosition;
+    private final boolean byPosition;
 
     private Inference(Session session, Task<Model> model, Layout layout, Target target) {
         this(session, model, layout, target, false, OnDamage.FAIL, false);
@@ -77,7 +77,10 @@ private final boolean byPosition;
             Task<Model> model,
             Layout layout,
             Target target,
-            boolean withProbabilities, OnDamage onDamage, boolean byPosition) { this.byPosition = byPosition;
+            boolean withProbabilities,
+            OnDamage onDamage,
+            boolean byPosition) {
+        this.byPosition = byPosition;
         this.onDamage = onDamage;
         this.session = session;
         this.model = model;
@@ -138,7 +141,6 @@ private final boolean byPosition;
         return new Inference(session, model, layout, target, withProbabilities, onDamage, true);
     }
 
-
     /**
      * Returns the rows of a table in their original order, with an additional {@code prediction} column that contains a
      * class name or a number.
@@ -177,7 +179,8 @@ private final boolean byPosition;
      * @throws LearnException if the record class lacks a feature of the model
      */
     public <R extends Record> Bag<Predicted<R>> predict(Bag<R> bag, Class<R> type) {
-        Task<FeatureColumns> features = Task.literal(FeatureColumns.of(TypeInference.columns(type, List.of()), layout, byPosition));
+        Task<FeatureColumns> features =
+                Task.literal(FeatureColumns.of(TypeInference.columns(type, List.of()), layout, byPosition));
         return Bags.in(session)
                 .fromPartitions(bag.partitions().stream()
                         .map(records -> Task.combine(TablePredictions::<R>ofRecords, model, features, records))

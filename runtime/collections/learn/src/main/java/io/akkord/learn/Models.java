@@ -1,9 +1,9 @@
 package io.akkord.learn;
 
-import io.akkord.learn.internal.convert.ModelParts;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.internal.convert.ModelParts;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;
 import io.akkord.learn.prepare.PreparedModel;
@@ -161,7 +161,6 @@ public final class Models {
     public static Model allowingUnknownCategories(Model model) {
         return ModelParts.allowingUnknownCategories(model);
     }
-
 
     /**
      * Returns a task that runs {@link #load} on a worker. The result is checkpointed, so a graph keeps using the same

@@ -189,16 +189,19 @@ class DatasetsTest {
     }
 
     @Test
-void aNamedDatasetIsRefusedIfItsArrayFilesHaveChanged() {
+    void aNamedDatasetIsRefusedIfItsArrayFilesHaveChanged() {
         ChunkedArrays arrays = ChunkedArrays.in(session);
         arrays.writeZarr(Create.ones(4, 2), folder.toString());
-        Runnable create = () -> datasets.named("rows").of(arrays.zarr(folder.toString())).unlabelled();
+        Runnable create =
+                () -> datasets.named("rows").of(arrays.zarr(folder.toString())).unlabelled();
         create.run();
         create.run();
 
         arrays.overwrite().writeZarr(Create.ones(4, 2).plus(1), folder.toString());
 
-        assertThatThrownBy(create::run).isInstanceOf(LearnException.class).hasMessageContaining("have changed, such as " + folder);
+        assertThatThrownBy(create::run)
+                .isInstanceOf(LearnException.class)
+                .hasMessageContaining("have changed, such as " + folder);
     }
 
     @Test

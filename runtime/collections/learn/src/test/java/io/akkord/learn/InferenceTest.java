@@ -1,7 +1,5 @@
 package io.akkord.learn;
 
-import io.akkord.learn.evaluate.Evaluation;
-import io.akkord.learn.data.Dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,11 +9,11 @@ import io.akkord.array.Chunked;
 import io.akkord.array.Create;
 import io.akkord.bag.Bags;
 import io.akkord.execution.inline.InlineSession;
+import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
-import io.akkord.learn.internal.convert.FeatureMatch;
+import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predicted;
-import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import java.io.IOException;
@@ -90,7 +88,9 @@ class InferenceTest {
     void featuresWithoutNamesAreTheColumnsInTheirOrderIfThereAreNoOthers() {
         Inference unnamed = Inference.of(session, Weighing.number(Layout.ofShape(2)));
 
-        assertThat(unnamed.byPosition().predict(tables.sql("select 10 as q, 1 as p")).rows())
+        assertThat(unnamed.byPosition()
+                        .predict(tables.sql("select 10 as q, 1 as p"))
+                        .rows())
                 .hasToString("[{q=10, p=1, prediction=12.0}]");
         assertThat(unnamed.predict(tables.sql("select 10 as x1, 1 as x0")).rows())
                 .hasToString("[{x1=10, x0=1, prediction=21.0}]");
@@ -136,13 +136,14 @@ class InferenceTest {
     }
 
     @Test
-void columnsAreNotTakenByPositionUnasked() {
+    void columnsAreNotTakenByPositionUnasked() {
         Model model = Weighing.number(Layout.ofShape(2));
         Table table = tables.sql("select 10 as q, 1 as p, 5 as y");
         Dataset test = Datasets.in(session).of(table).number("y");
 
         assertThatThrownBy(() -> Inference.of(session, model).predict(table.select("q", "p")))
                 .hasMessageContainingAll("order of the columns q, p", "byPosition");
-        assertThatThrownBy(() -> session.compute(Evaluation.of(model, test))).hasMessageContaining("order of the columns q, p");
+        assertThatThrownBy(() -> session.compute(Evaluation.of(model, test)))
+                .hasMessageContaining("order of the columns q, p");
     }
 }

@@ -22,7 +22,6 @@ import io.akkord.learn.model.Predictions;
 import io.akkord.learn.prepare.Prepare;
 import io.akkord.learn.prepare.Steps;
 import io.akkord.learn.tree.Boosting;
-import io.akkord.storage.internal.testkit.Warnings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -201,7 +200,8 @@ class ModelsTest {
             String[] words = line.split(" ");
             List<List<String>> texts =
                     words[0].startsWith("pandas") ? List.of(List.of("city 3", "city 38", "Rome")) : List.of();
-            Model loaded = Models.allowingUnknownCategories(Models.load(work.resolve(words[0]).toString()));
+            Model loaded = Models.allowingUnknownCategories(
+                    Models.load(work.resolve(words[0]).toString()));
             Predictions ours = Models.load(Models.save(
                             loaded, work.resolve(words[0] + ".saved").toString()))
                     .predict(new Rows(3, 2, rows.numbers(), texts));
@@ -216,8 +216,8 @@ class ModelsTest {
         }
         assertThat(lines).hasSize(22);
         assertRefused(work.resolve("doubtful.txt").toString(), "or to feature 0 if that was an ordered category");
-assertRefused(work.resolve("empty.txt").toString(), "cannot be told from NULL");
-assertRefused(work.resolve("empty-and-missing.txt").toString(), "cannot be told from NULL");
+        assertRefused(work.resolve("empty.txt").toString(), "cannot be told from NULL");
+        assertRefused(work.resolve("empty-and-missing.txt").toString(), "cannot be told from NULL");
         assertRefused(work.resolve("ambiguous.txt").toString(), "does not show to which features");
         assertRefused(work.resolve("digits.txt").toString(), "does not show to which features");
         assertRefused(work.resolve("linear.txt").toString(), "has linear leaves");

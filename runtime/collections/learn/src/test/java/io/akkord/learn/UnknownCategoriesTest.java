@@ -29,11 +29,15 @@ class UnknownCategoriesTest {
     private final Session session = new InlineSession();
 
     static List<Learner> learners() {
-        return List.of(Prepare.steps(Prepare.oneHot("plan")).then(LogisticRegression.ofCost(1)), Forest.ofTrees(3), Boosting.ofRounds(3));
+        return List.of(
+                Prepare.steps(Prepare.oneHot("plan")).then(LogisticRegression.ofCost(1)),
+                Forest.ofTrees(3),
+                Boosting.ofRounds(3));
     }
 
     private Dataset customers(String firstPlan) {
-        String rows = "select if(i = 0, {0}, ['basic', 'plus'][1 + i % 2]) as plan, i % 2 = 0 as leaves from range(200) t(i)";
+        String rows =
+                "select if(i = 0, {0}, ['basic', 'plus'][1 + i % 2]) as plan, i % 2 = 0 as leaves from range(200) t(i)";
         return Datasets.in(session).of(Tables.in(session).sql(rows, firstPlan)).classes("leaves");
     }
 
@@ -48,8 +52,10 @@ class UnknownCategoriesTest {
         Model strict = Models.load(Models.save(fitted, folder + "/strict"));
         Model lenient = Models.load(Models.save(Models.allowingUnknownCategories(fitted), folder + "/lenient"));
 
-        assertThatThrownBy(() -> strict.predict(plan("Basic"))).hasMessageContainingAll("'Basic'", "('basic', 'plus')", "allowingUnknownCategories");
-        assertThatThrownBy(() -> session.compute(Evaluation.of(strict, customers("Basic")))).hasMessageContaining("'Basic'");
+        assertThatThrownBy(() -> strict.predict(plan("Basic")))
+                .hasMessageContainingAll("'Basic'", "('basic', 'plus')", "allowingUnknownCategories");
+        assertThatThrownBy(() -> session.compute(Evaluation.of(strict, customers("Basic"))))
+                .hasMessageContaining("'Basic'");
         assertThat(lenient.predict(plan("Basic")).count()).isOne();
         assertThat(folder.resolve("lenient/model.json")).content().doesNotContain("refuses-unknown");
     }
@@ -57,12 +63,15 @@ class UnknownCategoriesTest {
     @ParameterizedTest
     @MethodSource("learners")
     void aRareCategoryMayOccurInOneFoldOnly(Learner learner) {
-        assertThat(session.compute(CrossValidation.of(learner, customers("family"), 2)).mean(Metric.ACCURACY)).isGreaterThan(0.99);
+        assertThat(session.compute(CrossValidation.of(learner, customers("family"), 2))
+                        .mean(Metric.ACCURACY))
+                .isGreaterThan(0.99);
     }
 
     @Test
     void boostingTakesAMissingValueAndNewCategoriesOfItsValidation() {
-        Model model = session.compute(Boosting.ofRounds(3).withValidation(customers("family")).fit(customers("basic")));
+        Model model = session.compute(
+                Boosting.ofRounds(3).withValidation(customers("family")).fit(customers("basic")));
 
         assertThat(model.predict(plan("")).count()).isOne();
     }

@@ -34,7 +34,8 @@ public final class EightBitImages {
         Pixels pixels = withEightBits(Pixels.of(model.layout()));
         double[][] rows = new double[images.size()][];
         for (int i = 0; i < rows.length; i++) {
-            rows[i] = FittedImage.row(ImageFiles.withoutLayers(Image.read(images.get(i))), pixels, model.imagePreprocessing());
+            rows[i] = FittedImage.row(
+                    ImageFiles.withoutLayers(Image.read(images.get(i))), pixels, model.imagePreprocessing());
         }
         return model.predict(Rows.of(rows));
     }

@@ -6,8 +6,8 @@ import java.util.Map;
 final class ArrayRecords {
 
     /** The tasks of a stored graph do not have the versions of their files. */
-    static final Map<String, RecordChange> CHANGES = Map.of(
-            "io.akkord.array.store.StoredPart", RecordChange.ofAdded("version"));
+    static final Map<String, RecordChange> CHANGES =
+            Map.of("io.akkord.array.store.StoredPart", RecordChange.ofAdded("version"));
 
     private ArrayRecords() {}
 }

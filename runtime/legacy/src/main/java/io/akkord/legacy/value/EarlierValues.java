@@ -15,22 +15,23 @@ import org.jspecify.annotations.Nullable;
 /** The service through which the codec reads and hashes the values of earlier releases. */
 public final class EarlierValues implements OldValues {
 
-/**
+    /**
      * These saves replaced existing data, which today's refuse unless they are told to, or could write without staging. The
      * operations of learning accepted unknown categories, transparency and further pages.
      */
-    private static final Map<String, String> STORED_MEANINGS = Map.ofEntries(Map.entry("io.akkord.array.store.Stack#writePart", "writeReplacement"),
-Map.entry("io.akkord.array.store.StagedZarr#begin", "beginReplacement"),
-Map.entry("io.akkord.array.store.StagedZarr#write", "writeStaged"),
-Map.entry("io.akkord.image.ImageTasks#saveFile", "replaceFile"),
-Map.entry("io.akkord.image.ImageTasks#saveRaster", "replaceRaster"),
-Map.entry("io.akkord.image.TiffParts#write", "writeReplacement"),
-Map.entry("io.akkord.image.TiffParts#join", "joinReplacement"),
-Map.entry("io.akkord.learn.convert.ImageFiles#pixelsOf", "pixelsOfAny"),
-Map.entry("io.akkord.learn.convert.ImageFiles#embeddingsOf", "embeddingsOfAny"),
-Map.entry("io.akkord.learn.convert.ImagePredictions#ofFiles", "ofAnyFiles"),
-Map.entry("io.akkord.learn.prepare.fitted.Indicators#of", "ofAny"),
-Map.entry("io.akkord.learn.prepare.fitted.CategoryCodes#of", "ofAny"));
+    private static final Map<String, String> STORED_MEANINGS = Map.ofEntries(
+            Map.entry("io.akkord.array.store.Stack#writePart", "writeReplacement"),
+            Map.entry("io.akkord.array.store.StagedZarr#begin", "beginReplacement"),
+            Map.entry("io.akkord.array.store.StagedZarr#write", "writeStaged"),
+            Map.entry("io.akkord.image.ImageTasks#saveFile", "replaceFile"),
+            Map.entry("io.akkord.image.ImageTasks#saveRaster", "replaceRaster"),
+            Map.entry("io.akkord.image.TiffParts#write", "writeReplacement"),
+            Map.entry("io.akkord.image.TiffParts#join", "joinReplacement"),
+            Map.entry("io.akkord.learn.convert.ImageFiles#pixelsOf", "pixelsOfAny"),
+            Map.entry("io.akkord.learn.convert.ImageFiles#embeddingsOf", "embeddingsOfAny"),
+            Map.entry("io.akkord.learn.convert.ImagePredictions#ofFiles", "ofAnyFiles"),
+            Map.entry("io.akkord.learn.prepare.fitted.Indicators#of", "ofAny"),
+            Map.entry("io.akkord.learn.prepare.fitted.CategoryCodes#of", "ofAny"));
 
     @Override
     public Optional<Object> read(String className, int shape, Supplier<@Nullable Object> next, Records records) {
@@ -93,7 +94,7 @@ Map.entry("io.akkord.learn.prepare.fitted.CategoryCodes#of", "ofAny"));
         Map<String, RecordChange> changes = switch (className.split("\\.")[2]) {
             case "api" -> ApiRecords.CHANGES;
             case "array" -> ArrayRecords.CHANGES;
-case "bag" -> BagRecords.CHANGES;
+            case "bag" -> BagRecords.CHANGES;
             case "image" -> ImageRecords.CHANGES;
             case "learn" -> LearnRecords.CHANGES;
             case "stream" -> StreamRecords.CHANGES;
@@ -118,7 +119,7 @@ case "bag" -> BagRecords.CHANGES;
             case "io.akkord.table.source.ConfiguredSource" -> TableCalls.asListed(task);
             case "io.akkord.table.source.sql.FileReferences" -> TableCalls.asResolved(task);
             case "io.akkord.learn.tree.internal.rows.Footprint" -> LearnRecords.asSharding(task);
-default -> task;
+            default -> task;
         };
     }
 }

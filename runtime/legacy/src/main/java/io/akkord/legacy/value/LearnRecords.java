@@ -1,10 +1,10 @@
 package io.akkord.legacy.value;
 
-import io.akkord.learn.tree.internal.rows.Footprint;
 import io.akkord.api.Task;
 import io.akkord.learn.tree.internal.lightgbm.BoostingOptions;
 import io.akkord.learn.tree.internal.lightgbm.Growth;
 import io.akkord.learn.tree.internal.lightgbm.Objective;
+import io.akkord.learn.tree.internal.rows.Footprint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,34 +26,43 @@ final class LearnRecords {
     /** A forest without a limit had this one in its growth. */
     private static final int FOREST_LEAVES = 4096;
 
-    static final Map<String, RecordChange> CHANGES = Map.ofEntries(Map.entry(
-            "io.akkord.learn.linear.LogisticRegression",
-            RecordChange.ofMembers(LOGISTIC_BYTES::read, LOGISTIC_BYTES::write)),Map.entry(
-            "io.akkord.learn.svm.Svm",
-            RecordChange.ofMembers(svm -> SHARD_ROWS.read(svm).with("allowsCascade", true), svm -> SHARD_ROWS.write(svm).without("allowsCascade"))),Map.entry(
-"io.akkord.learn.evaluate.Judge", RecordChange.ofAdded("refusesUnknown", "refusesPositions")),Map.entry(
-            "io.akkord.learn.svm.LinearSvm",
-            RecordChange.ofMembers(
-                    svm -> SHARD_BYTES.read(svm).without("seed"),
-                    svm -> SHARD_BYTES.write(svm).with("seed", 0L))),Map.entry(
-            "io.akkord.learn.tree.Forest",
-            RecordChange.ofMembers(LearnRecords::readForest, LearnRecords::writeForest)),Map.entry(
-            "io.akkord.learn.tree.Boosting",
-            RecordChange.ofMembers(LearnRecords::readBoosting, LearnRecords::writeBoosting)),Map.entry(
-            "io.akkord.learn.tree.lightgbm.BoostingOptions",
-            RecordChange.ofMembers(
-                    options -> options.with("categories", Optional.of(options.get("categories"))),
-                    options -> options.with(
-                            "categories",
-                            options.<Optional<List<String>>>get("categories").orElse(List.of())))),Map.entry(
-            "io.akkord.learn.tree.TreeModel",
-            RecordChange.ofMembers(LearnRecords::readTrees, LearnRecords::writeTrees)),Map.entry(
-            DETAILS,
-            RecordChange.MERGED),Map.entry(
-            "io.akkord.learn.data.Dataset",
-            RecordChange.ofMembers(LearnRecords::readDataset, LearnRecords::writeDataset)),Map.entry(
-            TRAITS,
-            RecordChange.MERGED));
+    static final Map<String, RecordChange> CHANGES = Map.ofEntries(
+            Map.entry(
+                    "io.akkord.learn.linear.LogisticRegression",
+                    RecordChange.ofMembers(LOGISTIC_BYTES::read, LOGISTIC_BYTES::write)),
+            Map.entry(
+                    "io.akkord.learn.svm.Svm",
+                    RecordChange.ofMembers(
+                            svm -> SHARD_ROWS.read(svm).with("allowsCascade", true),
+                            svm -> SHARD_ROWS.write(svm).without("allowsCascade"))),
+            Map.entry("io.akkord.learn.evaluate.Judge", RecordChange.ofAdded("refusesUnknown", "refusesPositions")),
+            Map.entry(
+                    "io.akkord.learn.svm.LinearSvm",
+                    RecordChange.ofMembers(
+                            svm -> SHARD_BYTES.read(svm).without("seed"),
+                            svm -> SHARD_BYTES.write(svm).with("seed", 0L))),
+            Map.entry(
+                    "io.akkord.learn.tree.Forest",
+                    RecordChange.ofMembers(LearnRecords::readForest, LearnRecords::writeForest)),
+            Map.entry(
+                    "io.akkord.learn.tree.Boosting",
+                    RecordChange.ofMembers(LearnRecords::readBoosting, LearnRecords::writeBoosting)),
+            Map.entry(
+                    "io.akkord.learn.tree.lightgbm.BoostingOptions",
+                    RecordChange.ofMembers(
+                            options -> options.with("categories", Optional.of(options.get("categories"))),
+                            options -> options.with(
+                                    "categories",
+                                    options.<Optional<List<String>>>get("categories")
+                                            .orElse(List.of())))),
+            Map.entry(
+                    "io.akkord.learn.tree.TreeModel",
+                    RecordChange.ofMembers(LearnRecords::readTrees, LearnRecords::writeTrees)),
+            Map.entry(DETAILS, RecordChange.MERGED),
+            Map.entry(
+                    "io.akkord.learn.data.Dataset",
+                    RecordChange.ofMembers(LearnRecords::readDataset, LearnRecords::writeDataset)),
+            Map.entry(TRAITS, RecordChange.MERGED));
 
     /**
      * An option that was not set had a default in its member. If the user had set that very value, a second member had it too.
@@ -80,7 +89,13 @@ final class LearnRecords {
 
     /** Returns the call that stood for a check of a tree learner's memory, which divided the rows if they did not fit. */
     static Task<?> asSharding(Task<?> call) {
-        return Task.call(Footprint::chooseShards, TableCalls.<Footprint>argument(call, 0), TableCalls.<Integer>argument(call, 1), TableCalls.<Integer>argument(call, 2), TableCalls.<String>argument(call, 3)).impure();
+        return Task.call(
+                        Footprint::chooseShards,
+                        TableCalls.<Footprint>argument(call, 0),
+                        TableCalls.<Integer>argument(call, 1),
+                        TableCalls.<Integer>argument(call, 2),
+                        TableCalls.<String>argument(call, 3))
+                .impure();
     }
 
     private static OldRecord readForest(OldRecord forest) {

@@ -116,8 +116,11 @@ public final class LargeTrainingCommand implements Callable<Integer> {
     private static List<Learner> learners(Dataset data) {
         int parts = (int) Math.max(100, data.bytes() / BYTES_OF_A_TREE + 1);
         long shardBytes = Math.min(data.bytes(), 1 << 30);
-// With any shard size, the trees may use as many shards as the memory calls for.
-return List.of(Forest.ofTrees(parts).withDepth(10).withShardBytes(shardBytes), Boosting.ofRounds(parts).withShardBytes(shardBytes), LogisticRegression.ofCost(1));
+        // With any shard size, the trees may use as many shards as the memory calls for.
+        return List.of(
+                Forest.ofTrees(parts).withDepth(10).withShardBytes(shardBytes),
+                Boosting.ofRounds(parts).withShardBytes(shardBytes),
+                LogisticRegression.ofCost(1));
     }
 
     private static ProcessCluster.Plan plan(RunDirectory directory) {

@@ -1,23 +1,23 @@
 package io.akkord.image.internal;
 
-import io.akkord.image.internal.kernel.Layers;
-import io.akkord.image.internal.format.Pages;
-import java.io.IOException;
-import java.util.stream.Stream;
-import java.util.Optional;
 import io.akkord.image.internal.format.ByteInput;
 import io.akkord.image.internal.format.ImageFormat;
 import io.akkord.image.internal.format.ImageHeader;
+import io.akkord.image.internal.format.Pages;
 import io.akkord.image.internal.kernel.Decoding;
 import io.akkord.image.internal.kernel.Kernel;
+import io.akkord.image.internal.kernel.Layers;
 import io.akkord.image.internal.kernel.Orientation;
 import io.akkord.image.internal.kernel.Picture;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The bytes of an image file with their header. All code that treats an image as a value decodes it through this class. */
@@ -87,7 +87,7 @@ public final class EncodedImage {
     }
 
     /** Decodes the image and applies steps to it, with all its bits. If the first step shrinks a large JPEG, less is decoded. */
-public <T> T decode(List<ImageStep> steps, Function<Picture, T> end) {
+    public <T> T decode(List<ImageStep> steps, Function<Picture, T> end) {
         Optional<ImageStep> first = steps.stream().dropWhile(Layers::isChoice).findFirst();
         int reduction = pixels() > LARGE_PIXELS && first.orElse(null) instanceof ImageStep.Resize resize
                 ? reductionFor(resize.width(), resize.height())
@@ -143,7 +143,6 @@ public <T> T decode(List<ImageStep> steps, Function<Picture, T> end) {
             return false;
         }
     }
-
 
     private Picture unpack(boolean keepsDepth, int reduction, Layers layers) {
         if (pixels() / reduction / reduction > MOST_PIXELS) {

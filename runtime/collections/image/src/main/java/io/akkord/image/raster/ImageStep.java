@@ -267,7 +267,6 @@ public sealed interface ImageStep {
      */
     record FirstPage() implements ImageStep {}
 
-
     /** Specifies the maximum standard deviation of a Gaussian filter, in pixels. */
     double MOST_SIGMA = 500;
 

@@ -362,7 +362,9 @@ public record Dataset(
     /** Applies all transforms and returns rows that may be sparse. */
     @WorkerCallable
     Examples transformedSparsely(Examples examples) {
-        Rows rows = examples.rows(); boolean isPart = isPart(); for (Transform transform : transforms) {
+        Rows rows = examples.rows();
+        boolean isPart = isPart();
+        for (Transform transform : transforms) {
             rows = (isPart ? transform.allowingUnknownCategories() : transform).applySparse(rows);
         }
         return examples.with(rows);
@@ -370,9 +372,9 @@ public record Dataset(
 
     /** Returns whether the rows may come from a split, whose other side lacks some rare categories. */
     boolean isPart() {
-        return splitKey.isPresent() || partitions.stream().anyMatch(partition -> !partition.cuts().isEmpty());
+        return splitKey.isPresent()
+                || partitions.stream().anyMatch(partition -> !partition.cuts().isEmpty());
     }
-
 
     /**
      * Deletes the stored rows, which also invalidates all splits and samples of this dataset. Graphs that have already

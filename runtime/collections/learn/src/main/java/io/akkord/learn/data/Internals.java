@@ -54,15 +54,15 @@ final class Internals implements DataAccess {
         return Needs.constant(target, value);
     }
 
-    @Override public boolean isPart(Dataset dataset) { return dataset.isPart(); }
-
-@Override public Optional<SplitKey> splitKey(Dataset dataset) {
-        return dataset.splitKey();
+    @Override
+    public boolean isPart(Dataset dataset) {
+        return dataset.isPart();
     }
 
-
-
-
+    @Override
+    public Optional<SplitKey> splitKey(Dataset dataset) {
+        return dataset.splitKey();
+    }
 
     @Override
     public void markAsAboutOneRow(LearnException refusal) {

@@ -1,7 +1,5 @@
 package io.akkord.learn.evaluate;
 
-import io.akkord.learn.data.internal.DataAccess;
-import io.akkord.learn.internal.convert.ModelParts;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
@@ -10,8 +8,10 @@ import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.internal.convert.FeatureMatch;
 import io.akkord.learn.internal.convert.LabelMatch;
+import io.akkord.learn.internal.convert.ModelParts;
 import io.akkord.learn.internal.convert.RefusedRow;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelFunction;
@@ -55,7 +55,6 @@ record Judge(Layout layout, Target target, boolean refusesUnknown, boolean refus
     ModelFunction function(Model model) {
         return (refusesUnknown ? model : ModelParts.allowingUnknownCategories(model)).function();
     }
-
 
     Outcome predict(FeatureMatch match, ModelFunction function, Examples examples) {
         Rows rows = match.apply(examples.rows());

@@ -1,10 +1,10 @@
 package io.akkord.learn.svm;
 
-import io.akkord.learn.data.LearnException;
 import io.akkord.api.Task;
 import io.akkord.api.internal.WorkerCallable;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Needs;
 import io.akkord.learn.data.Split;
 import io.akkord.learn.data.Target;
@@ -41,8 +41,9 @@ import java.util.stream.IntStream;
  * @param seed the random seed for shards and calibration folds
  * @param allowsCascade whether data that is too large for one task is fitted as a cascade instead of being refused
  */
-public record Svm(Solver solver, boolean hasProbabilities, Optional<Integer> shardRows, long seed, boolean allowsCascade) implements Learner {
-
+public record Svm(
+        Solver solver, boolean hasProbabilities, Optional<Integer> shardRows, long seed, boolean allowsCascade)
+        implements Learner {
 
     private static final String NAME = "an SVM";
 
@@ -135,7 +136,6 @@ public record Svm(Solver solver, boolean hasProbabilities, Optional<Integer> sha
         return new Svm(solver, hasProbabilities, shardRows, seed, true);
     }
 
-
     /**
      * Same as {@link #withShardRows}. Code that is stored with graphs links to this name.
      *
@@ -166,7 +166,9 @@ public record Svm(Solver solver, boolean hasProbabilities, Optional<Integer> sha
                 ? Task.literal(solver)
                 : Task.combine(Solver::scaledTo, Task.literal(solver), Moments.ofAll(data));
         if (isTooLargeForOneTask(data) && !allowsCascade && shardRows.isEmpty()) {
-throw new LearnException(data.count() + " rows of " + (data.bytes() >> 20) + " MiB are too much for an exact SVM; use a sample, LinearSvm or Boosting, or call withCascade to approximate the optimum");
+            throw new LearnException(
+                    data.count() + " rows of " + (data.bytes() >> 20)
+                            + " MiB are too much for an exact SVM; use a sample, LinearSvm or Boosting, or call withCascade to approximate the optimum");
         }
         return model(data, cascade(scaled, data), () -> margins(scaled, data));
     }

@@ -1,8 +1,5 @@
 package io.akkord.learn.linear;
 
-import io.akkord.learn.prepare.Prepare;
-import io.akkord.learn.linear.internal.SquaredError;
-import io.akkord.learn.linear.internal.LinearTraining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -16,9 +13,12 @@ import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.internal.fitting.Trials;
+import io.akkord.learn.linear.internal.LinearTraining;
+import io.akkord.learn.linear.internal.SquaredError;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;
+import io.akkord.learn.prepare.Prepare;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,16 +70,21 @@ class LinearTest {
     @Test
     void aFeatureThatIsConstantButForRoundingGetsNoWeight() {
         Rows rows = columns(x -> new double[] {x[0], x[1] * 0.19 / x[1]});
-        assertThat(IntStream.range(0, rows.count()).mapToDouble(row -> rows.at(row, 1)).distinct()).hasSizeGreaterThan(1);
+        assertThat(IntStream.range(0, rows.count())
+                        .mapToDouble(row -> rows.at(row, 1))
+                        .distinct())
+                .hasSizeGreaterThan(1);
         Dataset data = Made.numbers(session, rows, 3, x -> x[0] + Math.sin(1e3 * x[0]) / 100);
         LinearTraining passes = new LinearTraining("regression", "", 0, 1e-11, 100);
         Rows later = Rows.of(new double[] {0.5, 0.2});
 
         assertThat(fit(LinearRegression.ordinary(), data).coefficients()[1]).isZero();
-        assertThat(session.compute(passes.fit(data, List.of(SquaredError.of(data, 0)), 1 << 20)).coefficients()[1]).isZero();
-        assertThat(session.compute(Prepare.scale().fit(data)).apply(later).at(0, 1)).isCloseTo(0.01, within(1e-12));
+        assertThat(session.compute(passes.fit(data, List.of(SquaredError.of(data, 0)), 1 << 20))
+                        .coefficients()[1])
+                .isZero();
+        assertThat(session.compute(Prepare.scale().fit(data)).apply(later).at(0, 1))
+                .isCloseTo(0.01, within(1e-12));
     }
-
 
     @Test
     void columnsThatAreNearlyEqualAreToldApart() {

@@ -14,11 +14,9 @@ import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.data.Transform;
-import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.data.internal.Intake;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.tree.Boosting;
-import io.akkord.storage.internal.testkit.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +80,6 @@ class PrepareTest {
         return rows;
     }
 
-
     private Dataset prepared(Dataset data, Preparation... steps) {
         for (Preparation step : steps) {
             data = data.with(session.compute(step.fit(data)));
@@ -115,8 +112,7 @@ class PrepareTest {
         List<String> expected = Python.run(
                 "prepare.py", written(folder.resolve("training"), training), written(folder.resolve("fresh"), fresh));
 
-        assertThat(leniently(data, fresh)
-                        .numbers())
+        assertThat(leniently(data, fresh).numbers())
                 .containsExactly(
                         expected.stream().mapToDouble(Double::parseDouble).toArray(), within(1e-5));
     }
@@ -134,9 +130,7 @@ class PrepareTest {
         assertThat(data.layout())
                 .isEqualTo(Layout.of(List.of("note:and", "note:tea", "floor=", "floor=0.5", "floor=2"), List.of()));
         Rows fresh = new Rows(2, 1, new double[] {7, 2}, List.of(List.of("TEA for two, tea", "jam")));
-        assertThat(leniently(data, fresh)
-                        .numbers())
-                .containsExactly(0, 2, 0, 0, 0, 0, 0, 0, 0, 1);
+        assertThat(leniently(data, fresh).numbers()).containsExactly(0, 2, 0, 0, 0, 0, 0, 0, 0, 1);
     }
 
     @Test
@@ -194,6 +188,4 @@ class PrepareTest {
         assertThat(model.predict(Rows.joined(Collections.nCopies(11, rows))).count())
                 .isEqualTo(220);
     }
-
-
 }

@@ -84,7 +84,8 @@ class BoostingTest {
 
             assertThat(session.compute(Evaluation.of(model, split.test())).accuracy())
                     .isGreaterThan(0.96);
-            Predictions unknown = Models.allowingUnknownCategories(model).predict(new Rows(2, 0, new double[0], List.of(List.of("unseen", ""))));
+            Predictions unknown = Models.allowingUnknownCategories(model)
+                    .predict(new Rows(2, 0, new double[0], List.of(List.of("unseen", ""))));
             assertThat(unknown.probabilities()[0]).isBetween(0.0, 1.0).isEqualTo(unknown.probabilities()[2]);
         }
     }
@@ -331,7 +332,8 @@ class BoostingTest {
 
             assertThatThrownBy(() -> session.compute(Prepare.oneHot("near").fit(data)))
                     .hasMessageContaining("cannot keep apart");
-            assertThatThrownBy(() -> session.compute(Prepare.oneHot("far").fit(data))).hasMessageContaining("cast the column to VARCHAR");
+            assertThatThrownBy(() -> session.compute(Prepare.oneHot("far").fit(data)))
+                    .hasMessageContaining("cast the column to VARCHAR");
         }
     }
 

@@ -110,19 +110,22 @@ class TreesTest {
     }
 
     @Test
-void rowsBeyondTheWorkersMemoryAreShardedOnlyOnRequestAndTheModelSaysSo(@TempDir Path folder) {
+    void rowsBeyondTheWorkersMemoryAreShardedOnlyOnRequestAndTheModelSaysSo(@TempDir Path folder) {
         Dataset data = Made.classes(session, Made.rows(330_000, 1, 1), 4, row -> row[0] < 0 ? "low" : "high");
         Forest forest = Forest.ofTrees(3).withDepth(2);
         Boosting boosting = Boosting.ofRounds(3).withLeaves(2);
 
         for (Learner learner : List.of(forest, boosting)) {
-            assertThatThrownBy(() -> Workers.fit(session, learner.fit(data), 16 << 20, 1)).hasMessageContainingAll("withShardBytes", "2 shards");
+            assertThatThrownBy(() -> Workers.fit(session, learner.fit(data), 16 << 20, 1))
+                    .hasMessageContainingAll("withShardBytes", "2 shards");
             assertThat(fit(learner, data).shards()).isOne();
         }
         for (Learner learner : List.of(forest.withShardBytes(data.bytes()), boosting.withShardBytes(data.bytes()))) {
             TreeModel sharded = (TreeModel) Workers.fit(session, learner.fit(data), 16 << 20, 1);
-            assertThat(sharded.predict(Rows.of(2, 1, new double[] {-0.5, 0.5})).values()).containsExactly(1, 0);
-            assertThat(((TreeModel) Models.load(Models.replace(sharded, folder.toString()))).shards()).isEqualTo(2);
+            assertThat(sharded.predict(Rows.of(2, 1, new double[] {-0.5, 0.5})).values())
+                    .containsExactly(1, 0);
+            assertThat(((TreeModel) Models.load(Models.replace(sharded, folder.toString()))).shards())
+                    .isEqualTo(2);
             assertThatThrownBy(() -> Workers.fit(session, learner.fit(data), 1 << 20, 1))
                     .hasMessageContaining("akkord.worker.working-memory is 1 MiB");
         }

@@ -91,11 +91,15 @@ final class PredictCommand implements Callable<Integer> {
             description = "Gives an image that cannot be decoded a row with an error column, instead of failing.")
     private boolean skipsDamaged;
 
-@Option(names = "--by-position", description = "Takes all columns in their order if the model's features have no names.")
-private boolean byPosition;
+    @Option(
+            names = "--by-position",
+            description = "Takes all columns in their order if the model's features have no names.")
+    private boolean byPosition;
 
-@Option(names = "--allow-unknown", description = "Predicts rows with categories that the model has not seen in training, instead of failing.")
-private boolean allowsUnknown;
+    @Option(
+            names = "--allow-unknown",
+            description = "Predicts rows with categories that the model has not seen in training, instead of failing.")
+    private boolean allowsUnknown;
 
     PredictCommand(CommandContext context) {
         this.context = context;
@@ -120,13 +124,13 @@ private boolean allowsUnknown;
 
     private CommandSession.Work withModel(InputFile input, ResultWriter writer) throws IOException {
         Model saved = Models.load(place);
-Model loaded = allowsUnknown ? Models.allowingUnknownCategories(saved) : saved;
+        Model loaded = allowsUnknown ? Models.allowingUnknownCategories(saved) : saved;
         boolean isOfImages = input.isOfImages(loaded.layout());
         boolean isBareFile = place.matches("(?s).*\\.onnx(\\?.*)?");
         Model model = onnx.applyTo(loaded, isBareFile && isOfImages, context.terminal()::say);
         return session -> {
             Inference byName = Inference.of(session, model).onDamage(onDamage());
-Inference plain = byPosition ? byName.byPosition() : byName;
+            Inference plain = byPosition ? byName.byPosition() : byName;
             Table all = input.predicted(
                     probabilities ? plain.withProbabilities() : plain,
                     Tables.in(session).onGuess(writer.guesses()),

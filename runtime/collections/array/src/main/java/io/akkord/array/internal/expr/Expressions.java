@@ -127,10 +127,12 @@ public final class Expressions {
     /** Elements of the second array where the condition holds, of the third elsewhere. */
     public static Node where(Node condition, Node a, Node b) {
         if (condition.dtype() != DType.BOOLEAN) {
-throw new IllegalArgumentException("where is called on the condition, which must be boolean, but has type " + condition.dtype()
- + "; write condition.where(then, otherwise), such as x.greater(0).where(x, 0), or convert it with astype(DType.BOOLEAN)");
-}
-DType type = DType.promote(a.dtype(), b.dtype()); Broadcasting.Aligned aligned = Broadcasting.align(List.of(condition, a, b));
+            throw new IllegalArgumentException(
+                    "where is called on the condition, which must be boolean, but has type " + condition.dtype()
+                            + "; write condition.where(then, otherwise), such as x.greater(0).where(x, 0), or convert it with astype(DType.BOOLEAN)");
+        }
+        DType type = DType.promote(a.dtype(), b.dtype());
+        Broadcasting.Aligned aligned = Broadcasting.align(List.of(condition, a, b));
         return ElementwiseNode.of(
                 Op.WHERE,
                 type,

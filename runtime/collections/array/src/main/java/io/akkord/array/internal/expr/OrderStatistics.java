@@ -1,21 +1,21 @@
 package io.akkord.array.internal.expr;
 
-import java.util.stream.IntStream;
-import java.util.stream.Gatherers;
-import java.util.function.Function;
-import io.akkord.array.internal.kernel.Brackets;
-import io.akkord.array.Shapes;
 import io.akkord.api.Operation2;
 import io.akkord.api.Task;
 import io.akkord.array.Block;
 import io.akkord.array.Chunks;
 import io.akkord.array.DType;
+import io.akkord.array.Shapes;
+import io.akkord.array.internal.kernel.Brackets;
 import io.akkord.array.internal.kernel.Contraction;
 import io.akkord.array.internal.kernel.Counting;
 import io.akkord.array.internal.kernel.Quantiles;
 import io.akkord.array.internal.kernel.Sorting;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 
 /** What needs elements in order, or counts them. */
 public final class OrderStatistics {
@@ -91,7 +91,7 @@ public final class OrderStatistics {
                 (chunk, lowering) -> Calls.call(Sorting::percentiles, spec, lowering.task(whole, chunk)));
     }
 
-/** Percentiles of all elements, by summaries, which are exact for few elements. */
+    /** Percentiles of all elements, by summaries, which are exact for few elements. */
     public static Node approximatePercentiles(Node input, double[] percents) {
         double[] own = percents.clone();
         return ofAll(input, own, blocks -> Calls.call(Quantiles::percentiles, own, summary(blocks)));
@@ -101,13 +101,21 @@ public final class OrderStatistics {
     public static Node exactPercentiles(Node input, double[] percents) {
         long count = Shapes.size(input.chunks().shape());
         // Each chunk's summary and each level of the tree is thinned once.
-        long levels = 1 + IntStream.iterate(input.chunks().count(), n -> n > 1, n -> Math.ceilDiv(n, FAN_IN)).count();
-        Brackets.Wanted wanted = new Brackets.Wanted(percents.clone(), count, levels * Math.ceilDiv(count, Quantiles.MOST) + 2);
+        long levels = 1
+                + IntStream.iterate(input.chunks().count(), n -> n > 1, n -> Math.ceilDiv(n, FAN_IN))
+                        .count();
+        Brackets.Wanted wanted =
+                new Brackets.Wanted(percents.clone(), count, levels * Math.ceilDiv(count, Quantiles.MOST) + 2);
         return ofAll(input, percents, blocks -> {
             Task<Brackets> brackets = Calls.call(Brackets::of, wanted, summary(blocks));
-            List<Task<Brackets.Tally>> level = blocks.stream().map(block -> Task.combine(Brackets::tally, brackets, block)).toList();
+            List<Task<Brackets.Tally>> level = blocks.stream()
+                    .map(block -> Task.combine(Brackets::tally, brackets, block))
+                    .toList();
             while (level.size() > 1) {
-                level = level.stream().gather(Gatherers.windowFixed(FAN_IN)).map(group -> Task.gather(group).map(Brackets::add)).toList();
+                level = level.stream()
+                        .gather(Gatherers.windowFixed(FAN_IN))
+                        .map(group -> Task.gather(group).map(Brackets::add))
+                        .toList();
             }
             return Task.combine(Brackets::percentiles, brackets, level.getFirst());
         });
@@ -116,11 +124,13 @@ public final class OrderStatistics {
     private static Node ofAll(Node input, double[] percents, Function<List<Task<Block>>, Task<Block>> result) {
         Expressions.requireOrder(input, "percentile");
         Chunks chunks = Chunks.of(new int[] {percents.length});
-        return new Node("percentile", DType.DOUBLE, chunks, List.of(input), (_, lowering) -> result.apply(lowering.all(input)));
+        return new Node(
+                "percentile", DType.DOUBLE, chunks, List.of(input), (_, lowering) -> result.apply(lowering.all(input)));
     }
 
     private static Task<Block> summary(List<Task<Block>> blocks) {
-        return tree(blocks.stream().map(block -> block.map(Quantiles::summary)).toList(), Quantiles::merge, Quantiles.MOST);
+        return tree(
+                blocks.stream().map(block -> block.map(Quantiles::summary)).toList(), Quantiles::merge, Quantiles.MOST);
     }
 
     /** Elements between neighbouring edges. */

@@ -29,19 +29,26 @@ public record Brackets(double[] percents, double[] bounds, boolean[] isKept) {
         if (Double.isNaN(Quantiles.atRanks(summary, wanted.count)[0])) {
             return new Brackets(percents, new double[0], new boolean[1]);
         }
-        double[] places = DoubleStream.of(percents).map(percent -> Math.floor(place(percent, wanted.count))).toArray();
+        double[] places = DoubleStream.of(percents)
+                .map(percent -> Math.floor(place(percent, wanted.count)))
+                .toArray();
         double[] lows = around(summary, places, -wanted.margin);
         double[] highs = around(summary, places, wanted.margin + 1);
-        double[] bounds = DoubleStream.concat(DoubleStream.of(lows), DoubleStream.of(highs)).sorted().distinct().toArray();
+        double[] bounds = DoubleStream.concat(DoubleStream.of(lows), DoubleStream.of(highs))
+                .sorted()
+                .distinct()
+                .toArray();
         boolean[] isKept = new boolean[bounds.length + 1];
         for (int i = 0; i < percents.length; i++) {
-            Arrays.fill(isKept, Arrays.binarySearch(bounds, lows[i]) + 1, Arrays.binarySearch(bounds, highs[i]) + 1, true);
+            Arrays.fill(
+                    isKept, Arrays.binarySearch(bounds, lows[i]) + 1, Arrays.binarySearch(bounds, highs[i]) + 1, true);
         }
         return new Brackets(percents, bounds, isKept);
     }
 
     private static double[] around(Block summary, double[] places, long distance) {
-        return Quantiles.atRanks(summary, DoubleStream.of(places).map(place -> place + distance).toArray());
+        return Quantiles.atRanks(
+                summary, DoubleStream.of(places).map(place -> place + distance).toArray());
     }
 
     private static double place(double percent, long count) {
@@ -63,8 +70,14 @@ public record Brackets(double[] percents, double[] bounds, boolean[] isKept) {
 
     public static Tally add(List<Tally> tallies) {
         long[] counts = new long[tallies.getFirst().counts.length];
-        Arrays.setAll(counts, slot -> tallies.stream().mapToLong(tally -> tally.counts[slot]).sum());
-        return new Tally(counts, tallies.stream().flatMapToDouble(tally -> DoubleStream.of(tally.kept)).toArray());
+        Arrays.setAll(
+                counts,
+                slot -> tallies.stream().mapToLong(tally -> tally.counts[slot]).sum());
+        return new Tally(
+                counts,
+                tallies.stream()
+                        .flatMapToDouble(tally -> DoubleStream.of(tally.kept))
+                        .toArray());
     }
 
     public Block percentiles(Tally all) {
@@ -89,7 +102,8 @@ public record Brackets(double[] percents, double[] bounds, boolean[] isKept) {
             keptBefore += slot % 2 == 0 && isKept[slot / 2] ? sorted.counts[slot] : 0;
         }
         if (slot % 2 == 0 && !isKept[slot / 2]) {
-            throw new IllegalStateException("the array has changed between the two passes of a percentile; compute it again");
+            throw new IllegalStateException(
+                    "the array has changed between the two passes of a percentile; compute it again");
         }
         return slot % 2 == 1 ? bounds[slot / 2] : sorted.kept[Math.toIntExact(keptBefore + rest)];
     }

@@ -107,7 +107,6 @@ public final class Quantiles {
         return Arrays.stream(ranks).map(rank -> at(values, weights, rank)).toArray();
     }
 
-
     private static double at(double[] values, double[] weights, double rank) {
         double passed = 0;
         for (int i = 0; i < values.length; i++) {

@@ -1,9 +1,9 @@
 package io.akkord.array.internal.store;
 
-import io.akkord.storage.StoredFile;
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.array.internal.commit.ArrayFolder;
 import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.ReadAhead;
 import io.akkord.storage.internal.store.Guard;
 import io.akkord.storage.internal.store.Location;
@@ -64,7 +64,7 @@ public record ArrayFile(String url) {
         return Storage.guarded().find(located()).isPresent();
     }
 
-/** Returns a text that changes with the file. */
+    /** Returns a text that changes with the file. */
     String version() {
         try {
             StoredFile file = Storage.guarded().stat(located());
@@ -73,7 +73,6 @@ public record ArrayFile(String url) {
             throw failed("read", e);
         }
     }
-
 
     /** A local file stays open, so that a range is one call of the system. */
     StoredBytes open() throws IOException {

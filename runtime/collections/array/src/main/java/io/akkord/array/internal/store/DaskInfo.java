@@ -35,15 +35,19 @@ public final class DaskInfo {
         try (InputStream in = file.stream()) {
             byte[] bytes = in.readAllBytes();
             int key = new String(bytes, ISO_8859_1).indexOf(FIRST_KEY);
-            return new DaskInfo(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(key))
+            return new DaskInfo(ByteBuffer.wrap(bytes)
+                            .order(ByteOrder.LITTLE_ENDIAN)
+                            .position(key))
                     .firstValue().stream()
-                            .map(axis -> ((List<?>) axis).stream().mapToInt(Integer.class::cast).toArray())
+                            .map(axis -> ((List<?>) axis)
+                                    .stream().mapToInt(Integer.class::cast).toArray())
                             .toArray(int[][]::new);
         } catch (IOException e) {
             throw file.failed("read", e);
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(
-                    file + " does not describe a stack as Dask does, so the axis of the stack is unknown; open the files"
+                    file
+                            + " does not describe a stack as Dask does, so the axis of the stack is unknown; open the files"
                             + " with NumpyFiles.stack, or each with npy and join them with Create.concatenate",
                     e);
         }

@@ -1,10 +1,5 @@
 package io.akkord.array.internal.store;
 
-import io.akkord.api.internal.concurrent.Delays;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
@@ -15,16 +10,20 @@ import io.akkord.api.Task;
 import io.akkord.api.internal.CurrentSession;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.RuntimeSession;
+import io.akkord.api.internal.concurrent.Delays;
 import io.akkord.array.internal.commit.ArrayFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Refuses to repeat or resume a named graph that has read array files that have changed since. The tasks name only the files, so a small graph
@@ -32,8 +31,7 @@ import java.util.UUID;
  */
 public final class InputVersions {
 
-    
-private static final String UNKNOWN = "unknown";
+    private static final String UNKNOWN = "unknown";
 
     /** A task keeps its slot while it waits for the note, which may need that slot. */
     private static final int PATIENCE_SECONDS = 30;
@@ -57,10 +55,13 @@ private static final String UNKNOWN = "unknown";
 
     /** Returns whether a graph is known to exist, for a job whose tasks have the versions of their files. */
     public static boolean isRepeated(Session session, String graph) {
-        return !Recorded.cannotRecordCollections() && Recorded.mayAdd("the check of the output of " + graph)
-                && Recorded.value("the graph " + graph, () -> state(RuntimeSession.of(session).unrecorded(), graph).isPresent());
+        return !Recorded.cannotRecordCollections()
+                && Recorded.mayAdd("the check of the output of " + graph)
+                && Recorded.value(
+                        "the graph " + graph,
+                        () -> state(RuntimeSession.of(session).unrecorded(), graph)
+                                .isPresent());
     }
-
 
     private static boolean look(Session session, String graph, Task<?> task) {
         boolean isRepeated = state(session, graph).isPresent();
@@ -76,31 +77,49 @@ private static final String UNKNOWN = "unknown";
         return isRepeated;
     }
 
-public static GraphRejectedException refusal(String graph, String problem) {
-        return new GraphRejectedException("the graph \"" + graph + "\" has the results of an earlier run, but " + problem
-                + "; to run it again, use a new name or delete that graph, and to get its results, call Session.attach");
+    public static GraphRejectedException refusal(String graph, String problem) {
+        return new GraphRejectedException(
+                "the graph \"" + graph + "\" has the results of an earlier run, but " + problem
+                        + "; to run it again, use a new name or delete that graph, and to get its results, call Session.attach");
     }
 
-/** A note has a digest of all files, and may have a further line with that of each array. */
+    /** A note has a digest of all files, and may have a further line with that of each array. */
     private static void compare(String graph, String before, String now) {
         if (before.equals(UNKNOWN) || now.equals(UNKNOWN)) {
-            throw refusal(graph, "its array files cannot be compared with those that it has read, because "
-                    + (now.equals(UNKNOWN) ? "they cannot be listed" : "the graph " + graph + ".inputs has no record of them"));
+            throw refusal(
+                    graph,
+                    "its array files cannot be compared with those that it has read, because "
+                            + (now.equals(UNKNOWN)
+                                    ? "they cannot be listed"
+                                    : "the graph " + graph + ".inputs has no record of them"));
         }
         if (!before.lines().findFirst().equals(now.lines().findFirst())) {
             Set<String> same = before.lines().collect(Collectors.toSet());
-            List<String> others = now.lines().skip(1).filter(line -> !same.contains(line)).map(line -> line.split(" ", 2)[1]).limit(3).toList();
-            throw refusal(graph, "its array files have changed" + (same.size() == 1 || others.isEmpty() ? "" : ", such as " + String.join(", ", others)));
+            List<String> others = now.lines()
+                    .skip(1)
+                    .filter(line -> !same.contains(line))
+                    .map(line -> line.split(" ", 2)[1])
+                    .limit(3)
+                    .toList();
+            throw refusal(
+                    graph,
+                    "its array files have changed"
+                            + (same.size() == 1 || others.isEmpty() ? "" : ", such as " + String.join(", ", others)));
         }
     }
 
-    
-private static String read(Session session, String note) {
-        if (state(session, note).filter(state -> state == GraphStatus.State.COMPLETED || !state.isFinal()).isEmpty()) {
+    private static String read(Session session, String note) {
+        if (state(session, note)
+                .filter(state -> state == GraphStatus.State.COMPLETED || !state.isFinal())
+                .isEmpty()) {
             return UNKNOWN;
         }
-        CompletableFuture<String> versions = session.attach(note, String.class).result().toCompletableFuture();
-        return Results.await(CurrentSession.isBound() ? Delays.completeOnTimeout(versions.copy(), UNKNOWN, PATIENCE_SECONDS, TimeUnit.SECONDS) : versions);
+        CompletableFuture<String> versions =
+                session.attach(note, String.class).result().toCompletableFuture();
+        return Results.await(
+                CurrentSession.isBound()
+                        ? Delays.completeOnTimeout(versions.copy(), UNKNOWN, PATIENCE_SECONDS, TimeUnit.SECONDS)
+                        : versions);
     }
 
     private static void write(Session session, String note, String version) {
@@ -122,7 +141,7 @@ private static String read(Session session, String note) {
         }
     }
 
-private static String versionOf(Sources sources) {
+    private static String versionOf(Sources sources) {
         List<String> all = new ArrayList<>();
         StringBuilder each = new StringBuilder();
         try {
@@ -139,7 +158,9 @@ private static String versionOf(Sources sources) {
 
     private static List<String> versionsOf(ArrayFile source) throws IOException {
         Optional<StoredFile> single = Storage.guarded().find(source.located());
-        List<StoredFile> files = single.isPresent() ? List.of(single.get()) : Storage.guarded().files(source.located(), Integer.MAX_VALUE);
+        List<StoredFile> files = single.isPresent()
+                ? List.of(single.get())
+                : Storage.guarded().files(source.located(), Integer.MAX_VALUE);
         return files.stream()
                 .filter(file -> !ArrayFolder.isTemporary(file.name()))
                 .map(file -> file.url() + " " + file.size() + " " + file.version())

@@ -1,6 +1,5 @@
 package io.akkord.array.internal.store;
 
-import java.util.Set;
 import io.akkord.api.internal.Surroundings;
 import io.akkord.array.Block;
 import io.akkord.array.internal.commit.ArrayCommit;
@@ -11,6 +10,7 @@ import io.akkord.storage.internal.store.Location;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -34,9 +34,12 @@ public final class Stack {
 
     /** Whether a directory has the given number of files of a stack. */
     public static boolean isComplete(ArrayFile directory, int files) throws IOException {
-        return exists(directory) && Set.copyOf(directory.names()).containsAll(IntStream.range(0, files).mapToObj(number -> number + ".npy").toList());
+        return exists(directory)
+                && Set.copyOf(directory.names())
+                        .containsAll(IntStream.range(0, files)
+                                .mapToObj(number -> number + ".npy")
+                                .toList());
     }
-
 
     private static ArrayFile file(ArrayFile directory, int number) {
         return directory.resolve(number + ".npy");

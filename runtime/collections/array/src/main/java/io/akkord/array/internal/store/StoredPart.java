@@ -1,10 +1,10 @@
 package io.akkord.array.internal.store;
 
-import java.util.Optional;
 import io.akkord.array.DType;
 import io.akkord.array.Region;
 import io.akkord.array.Shapes;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * A part of an array in files, as the task that reads it has it.

@@ -1,12 +1,12 @@
 package io.akkord.array.internal.store;
 
-import java.util.stream.IntStream;
-import io.akkord.storage.Storage;
 import io.akkord.array.Block;
 import io.akkord.array.internal.kernel.Rearrangement;
+import io.akkord.storage.Storage;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Operations that read and write parts of Zarr arrays. */
 public final class Zarr {
@@ -54,13 +54,14 @@ public final class Zarr {
         }
         ZarrArray array = ZarrArray.open(directory);
         long chunks = IntStream.range(0, array.shape().length)
-                .mapToLong(axis -> Math.ceilDiv(array.shape()[axis], array.grid().chunk()[axis]))
+                .mapToLong(
+                        axis -> Math.ceilDiv(array.shape()[axis], array.grid().chunk()[axis]))
                 .reduce(1, Math::multiplyExact);
         return Storage.guarded().files(directory.located(), Integer.MAX_VALUE).stream()
-                .filter(file -> file.name().matches("c|[0-9][0-9.]*"))
-                .count() >= chunks;
+                        .filter(file -> file.name().matches("c|[0-9][0-9.]*"))
+                        .count()
+                >= chunks;
     }
-
 
     public static byte[] bytesOf(Chunk chunk, Block block) {
         Block whole = block;

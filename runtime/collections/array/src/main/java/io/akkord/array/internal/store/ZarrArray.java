@@ -78,14 +78,15 @@ public record ZarrArray(
         }
     }
 
-private Block read(ArrayFile directory, int[] place, Region part) throws IOException {
+    private Block read(ArrayFile directory, int[] place, Region part) throws IOException {
         ArrayFile file = directory.resolve(names.of(place));
         try {
             return readChunk(file, part);
         } catch (NoSuchFileException e) {
             // A commit removes the metadata before it moves a chunk aside, and writes it again last.
             if (!Zarr.exists(directory) || file.exists()) {
-                throw new IllegalStateException(directory + " was replaced or deleted while it was read; open it again", e);
+                throw new IllegalStateException(
+                        directory + " was replaced or deleted while it was read; open it again", e);
             }
         }
         ArrayFile twin = directory.resolve(names.withOtherSeparator().of(place));

@@ -14,7 +14,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Interprets the attributes of a Zarr array that change the meaning of its numbers, as xarray does. */
-record ZarrAttributes(ArrayFile directory, ElementCode code, Map<?, ?> attributes, @Nullable Object impliedMark) {
+record ZarrAttributes(
+        ArrayFile directory,
+        ElementCode code,
+        Map<?, ?> attributes,
+        @Nullable Object impliedMark) {
 
     private static final String SCALE = "scale_factor";
     private static final String OFFSET = "add_offset";

@@ -76,7 +76,8 @@ final class ZarrJson {
     static String choice(Map<?, ?> object, String key, String... choices) {
         Object given = object.get(key);
         if (given != null && !List.of(choices).contains(given.toString())) {
-            throw new IllegalArgumentException("its \"" + key + "\" is " + given + " instead of " + String.join(" or ", choices));
+            throw new IllegalArgumentException(
+                    "its \"" + key + "\" is " + given + " instead of " + String.join(" or ", choices));
         }
         return given == null ? choices[0] : given.toString();
     }
@@ -91,7 +92,6 @@ final class ZarrJson {
             }
         });
     }
-
 
     private static long notWhole(String key, @Nullable Object value) {
         throw new IllegalArgumentException("its \"" + key + "\" has " + value + " where an integer is expected");

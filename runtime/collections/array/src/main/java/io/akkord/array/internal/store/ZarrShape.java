@@ -1,8 +1,8 @@
 package io.akkord.array.internal.store;
 
+import io.akkord.array.DType;
 import java.io.IOException;
 import java.util.Optional;
-import io.akkord.array.DType;
 
 /**
  * What a Zarr array holds.
@@ -13,7 +13,7 @@ import io.akkord.array.DType;
  */
 public record ZarrShape(DType type, long[] shape, int[] part, Optional<String> version, Optional<Packing> packing) {
 
-/** Reads a directory's metadata, and its attributes unless the stored numbers are wanted as they are. */
+    /** Reads a directory's metadata, and its attributes unless the stored numbers are wanted as they are. */
     public static ZarrShape of(ArrayFile directory, boolean isRaw) {
         ZarrArray array = ZarrArray.open(directory);
         try {
@@ -23,7 +23,10 @@ public record ZarrShape(DType type, long[] shape, int[] part, Optional<String> v
                     array.shape(),
                     array.part(),
                     Optional.of(directory.resolve(Zarr.metadataName(format)).version()),
-                    isRaw ? Optional.empty() : ZarrAttributes.read(directory, format, array.code()).packing());
+                    isRaw
+                            ? Optional.empty()
+                            : ZarrAttributes.read(directory, format, array.code())
+                                    .packing());
         } catch (IOException e) {
             throw directory.failed("read", e);
         }

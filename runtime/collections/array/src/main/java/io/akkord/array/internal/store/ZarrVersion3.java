@@ -23,9 +23,21 @@ final class ZarrVersion3 {
             Map.entry("complex64", "<c8"),
             Map.entry("complex128", "<c16"));
 
-    private static final String[] KEYS = {"zarr_format", "node_type", "shape", "data_type", "chunk_grid", "chunk_key_encoding", "fill_value", "codecs", "attributes", "storage_transformers", "dimension_names"};
+    private static final String[] KEYS = {
+        "zarr_format",
+        "node_type",
+        "shape",
+        "data_type",
+        "chunk_grid",
+        "chunk_key_encoding",
+        "fill_value",
+        "codecs",
+        "attributes",
+        "storage_transformers",
+        "dimension_names"
+    };
 
-private ZarrVersion3() {}
+    private ZarrVersion3() {}
 
     /** Zarr's name for elements that are written like this. */
     static String name(String code) {
@@ -42,17 +54,17 @@ private ZarrVersion3() {}
                     "it describes a " + json.get("node_type") + " instead of an array; open one of the arrays in it");
         }
         ZarrJson.requireOnly(json, KEYS);
-ZarrJson.choice(json, "zarr_format", "3");
-if (json.get("storage_transformers") instanceof List<?> list && !list.isEmpty()) {
+        ZarrJson.choice(json, "zarr_format", "3");
+        if (json.get("storage_transformers") instanceof List<?> list && !list.isEmpty()) {
             throw new IllegalArgumentException("it has storage transformers, which are not supported: " + list);
         }
-        
+
         if (!"regular".equals(name(json.get("chunk_grid")))) {
             throw new IllegalArgumentException(
                     "its chunk grid is \"" + name(json.get("chunk_grid")) + "\"; only regular grids are supported");
         }
         Map<?, ?> grid = configuration(json.get("chunk_grid"), "chunk_shape");
-String type = TYPES.get(name(json.get("data_type")));
+        String type = TYPES.get(name(json.get("data_type")));
         ElementCode code = ElementCode.parse(type == null ? String.valueOf(json.get("data_type")) : type);
         FillValue fill = FillValue.parse(json.get("fill_value"), code);
         return new ZarrArray(
@@ -64,15 +76,17 @@ String type = TYPES.get(name(json.get("data_type")));
                 fill);
     }
 
-private static ChunkNames names(@Nullable Object encoding) {
+    private static ChunkNames names(@Nullable Object encoding) {
         return switch (name(encoding)) {
-            case "v2" -> new ChunkNames("", ZarrJson.choice(configuration(encoding, "separator"), "separator", ".", "/"));
+            case "v2" ->
+                new ChunkNames("", ZarrJson.choice(configuration(encoding, "separator"), "separator", ".", "/"));
             case "default" -> {
                 String separator = ZarrJson.choice(configuration(encoding, "separator"), "separator", "/", ".");
                 yield new ChunkNames("c" + separator, separator);
             }
-            default -> throw new IllegalArgumentException(
-                    "its chunk key encoding is \"" + name(encoding) + "\"; only default and v2 are supported");
+            default ->
+                throw new IllegalArgumentException(
+                        "its chunk key encoding is \"" + name(encoding) + "\"; only default and v2 are supported");
         };
     }
 
@@ -83,11 +97,19 @@ private static ChunkNames names(@Nullable Object encoding) {
         }
         List<?> rest = codecs.subList(1, codecs.size());
         Object first = codecs.getFirst();
-return switch (name(first)) {
-case "transpose" -> new ChunkCoding.Transposed(ZarrJson.ints(configuration(first, "order"), "order"), coding(rest, code, fill));
-case "bytes" -> packed(rest, new ChunkCoding.Elements(code.withOrder(isLittleEndian(first))));
-case "sharding_indexed" -> packed(rest, shards(configuration(first, "chunk_shape", "codecs", "index_codecs", "index_location"), code, fill));
-default ->
+        return switch (name(first)) {
+            case "transpose" ->
+                new ChunkCoding.Transposed(
+                        ZarrJson.ints(configuration(first, "order"), "order"), coding(rest, code, fill));
+            case "bytes" -> packed(rest, new ChunkCoding.Elements(code.withOrder(isLittleEndian(first))));
+            case "sharding_indexed" ->
+                packed(
+                        rest,
+                        shards(
+                                configuration(first, "chunk_shape", "codecs", "index_codecs", "index_location"),
+                                code,
+                                fill));
+            default ->
                 throw new IllegalArgumentException("its codec \"" + name(codecs.getFirst())
                         + "\" is not supported; the first codec must be transpose, bytes or sharding_indexed");
         };
@@ -124,13 +146,17 @@ default ->
         return String.valueOf(extension instanceof Map<?, ?> map ? map.get("name") : extension);
     }
 
-private static Map<?, ?> configuration(@Nullable Object extension, String... known) {
-        Map<?, ?> configuration = extension instanceof Map<?, ?> map && map.get("configuration") instanceof Map<?, ?> own ? own : Map.of();
+    private static Map<?, ?> configuration(@Nullable Object extension, String... known) {
+        Map<?, ?> configuration =
+                extension instanceof Map<?, ?> map && map.get("configuration") instanceof Map<?, ?> own
+                        ? own
+                        : Map.of();
         ZarrJson.requireOnly(configuration, known);
         return configuration;
     }
 
     private static boolean isLittleEndian(@Nullable Object bytes) {
-        return ZarrJson.choice(configuration(bytes, "endian"), "endian", "little", "big").equals("little");
+        return ZarrJson.choice(configuration(bytes, "endian"), "endian", "little", "big")
+                .equals("little");
     }
 }

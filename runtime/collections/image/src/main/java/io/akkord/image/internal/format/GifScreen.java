@@ -1,10 +1,10 @@
 package io.akkord.image.internal.format;
 
-import java.util.Arrays;
 import io.akkord.image.raster.Raster;
 import java.awt.image.BufferedImage;
 import java.awt.image.IndexColorModel;
 import java.io.IOException;
+import java.util.Arrays;
 import javax.imageio.stream.ImageInputStream;
 
 /**
@@ -16,10 +16,10 @@ public final class GifScreen {
     private static final int HEADER = 13;
     private static final int EXTENSION = 0x21;
     private static final int IMAGE = 0x2c;
-private static final byte OPAQUE = -1;
+    private static final byte OPAQUE = -1;
 
-/** Transparent pixels have the color of the background. */
-public record Frame(Raster colours, Raster opacity) {}
+    /** Transparent pixels have the color of the background. */
+    public record Frame(Raster colours, Raster opacity) {}
 
     private final ImageInputStream in;
     private final int width;
@@ -42,7 +42,9 @@ public record Frame(Raster colours, Raster opacity) {}
         return new ImageHeader(ImageFormat.GIF, width, height, false, false);
     }
 
-    public Frame read() throws IOException { Raster screen = screen(); Raster opacity = Raster.black(width, height, 1);
+    public Frame read() throws IOException {
+        Raster screen = screen();
+        Raster opacity = Raster.black(width, height, 1);
         seekImage();
         int left = in.readUnsignedShort();
         int top = in.readUnsignedShort();
@@ -52,17 +54,19 @@ public record Frame(Raster colours, Raster opacity) {}
         }
         IndexColorModel colours = (IndexColorModel) image.getColorModel();
         Arrays.fill(opacity.pixels(), colours.getTransparentPixel() < 0 ? OPAQUE : 0);
-for (int y = 0; y < image.getHeight(); y++) {
+        for (int y = 0; y < image.getHeight(); y++) {
             for (int x = 0; x < image.getWidth(); x++) {
                 int number = image.getRaster().getSample(x, y, 0);
                 if (number != colours.getTransparentPixel()) {
-                    set(screen, (top + y) * width + left + x, colours.getRGB(number)); opacity.pixels()[(top + y) * width + left + x] = OPAQUE;
+                    set(screen, (top + y) * width + left + x, colours.getRGB(number));
+                    opacity.pixels()[(top + y) * width + left + x] = OPAQUE;
                 }
             }
         }
-        return new Frame(screen, opacity); }
+        return new Frame(screen, opacity);
+    }
 
- private Raster screen() throws IOException {
+    private Raster screen() throws IOException {
         Raster screen = Raster.black(width, height, 3);
         if (background < colours) {
             in.seek(HEADER + 3L * background);

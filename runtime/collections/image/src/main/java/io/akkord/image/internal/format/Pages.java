@@ -1,8 +1,8 @@
 package io.akkord.image.internal.format;
 
-import java.util.stream.Stream;
-import java.nio.ByteBuffer;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.stream.Stream;
 import javax.imageio.stream.ImageInputStream;
 
 /** Finds the further pages of a TIFF file and the further frames of an animation. */
@@ -13,15 +13,19 @@ public final class Pages {
 
     private Pages() {}
 
-/** Returns for each page of a TIFF file a copy of the file that begins with it. */
+    /** Returns for each page of a TIFF file a copy of the file that begins with it. */
     public static Stream<byte[]> ofTiff(byte[] file) throws IOException {
         ImageInputStream in = new ByteInput(file);
         if (ImageFormat.of(in) != ImageFormat.TIFF) {
-            throw new UnknownFormatException("only a TIFF file can be split; take the first frame of an animation with the step new ImageStep.FirstPage()");
+            throw new UnknownFormatException(
+                    "only a TIFF file can be split; take the first frame of an animation with the step new ImageStep.FirstPage()");
         }
         return TiffTags.pages(in, Integer.MAX_VALUE).stream().map(directory -> {
             ByteBuffer copy = ByteBuffer.wrap(file.clone()).order(in.getByteOrder());
-            return (copy.getShort(2) == BigTiff.VERSION ? copy.putLong(8, directory) : copy.putInt(4, directory.intValue())).array();
+            return (copy.getShort(2) == BigTiff.VERSION
+                            ? copy.putLong(8, directory)
+                            : copy.putInt(4, directory.intValue()))
+                    .array();
         });
     }
 

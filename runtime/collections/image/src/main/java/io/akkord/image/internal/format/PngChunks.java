@@ -1,17 +1,17 @@
 package io.akkord.image.internal.format;
 
-import java.util.Optional;
 import java.io.IOException;
+import java.util.Optional;
 import javax.imageio.stream.ImageInputStream;
 
 /** The chunks of a PNG file: a length, a type of four letters, the content, a sum. */
 public final class PngChunks {
 
     private static final int FIRST = 8;
-private static final int COLOUR_TYPE = 25;
-private static final int PALETTE = 3;
-private static final int WITH_ALPHA = 4;
-private static final int MOST_COLOURS = 256;
+    private static final int COLOUR_TYPE = 25;
+    private static final int PALETTE = 3;
+    private static final int WITH_ALPHA = 4;
+    private static final int MOST_COLOURS = 256;
 
     private PngChunks() {}
 

@@ -1,13 +1,13 @@
 package io.akkord.image.internal.format;
 
-import java.util.HashSet;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.List;
 import java.io.IOException;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.imageio.stream.ImageInputStream;
 
 /**
@@ -26,7 +26,7 @@ public final class TiffTags {
     static final int PLANES = 284;
     static final int PREDICTOR = 317;
     public static final int EXTRA_SAMPLES = 338;
-static final int SAMPLE_FORMAT = 339;
+    static final int SAMPLE_FORMAT = 339;
 
     public static final int COLOUR_MAP = 320;
 
@@ -76,7 +76,7 @@ static final int SAMPLE_FORMAT = 339;
         return directory(in, at + (big ? in.readLong() : in.readUnsignedInt()), at, big);
     }
 
-/** Returns where the directories of the first pages begin. Thumbnails and masks are no pages. */
+    /** Returns where the directories of the first pages begin. Thumbnails and masks are no pages. */
     static List<Long> pages(ImageInputStream in, int most) throws IOException {
         in.seek(2);
         boolean big = in.readUnsignedShort() == BigTiff.VERSION;

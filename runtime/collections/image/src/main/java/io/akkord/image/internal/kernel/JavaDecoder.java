@@ -1,6 +1,5 @@
 package io.akkord.image.internal.kernel;
 
-import java.util.Optional;
 import io.akkord.image.internal.format.ByteInput;
 import io.akkord.image.internal.format.GifScreen;
 import io.akkord.image.internal.format.ImageFormat;
@@ -13,6 +12,7 @@ import java.awt.Rectangle;
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBufferByte;
 import java.io.IOException;
+import java.util.Optional;
 import javax.imageio.ImageReadParam;
 import javax.imageio.stream.ImageInputStream;
 
@@ -47,14 +47,22 @@ public final class JavaDecoder {
      * Returns the first image of a file, with the mean of each square whose side is the reduction. The JDK can only skip
      * pixels, which would lose fine lines, so a reduced image is decoded in strips at full size.
      */
-    static Raster decode(byte[] encoded, ImageHeader header, Decoding decoding) throws IOException { int reduction = decoding.reductionOf(header);
-if (reduction == 1) { return decode(new ByteInput(encoded), header.isGrey(), new Rectangle(), decoding.keepsDepth(), decoding.layers()); }
+    static Raster decode(byte[] encoded, ImageHeader header, Decoding decoding) throws IOException {
+        int reduction = decoding.reductionOf(header);
+        if (reduction == 1) {
+            return decode(
+                    new ByteInput(encoded), header.isGrey(), new Rectangle(), decoding.keepsDepth(), decoding.layers());
+        }
         Raster reduced = Raster.black(
                 (header.width() - 1) / reduction + 1, (header.height() - 1) / reduction + 1, header.isGrey() ? 1 : 3);
         int rows = Math.max(1, STRIP_PIXELS / header.width() / reduction) * reduction;
         for (int top = 0; top < header.height(); top += rows) {
             Rectangle strip = new Rectangle(0, top, header.width(), Math.min(rows, header.height() - top));
-            average(decode(new ByteInput(encoded), header.isGrey(), strip, false, decoding.layers()), reduction, reduced, top / reduction);
+            average(
+                    decode(new ByteInput(encoded), header.isGrey(), strip, false, decoding.layers()),
+                    reduction,
+                    reduced,
+                    top / reduction);
         }
         return reduced;
     }
@@ -76,8 +84,6 @@ if (reduction == 1) { return decode(new ByteInput(encoded), header.isGrey(), new
         }
     }
 
-
-
     /**
      * A part of the first image of a file, with the depth that {@link Decoding#keepsDepth} describes.
      *
@@ -85,11 +91,13 @@ if (reduction == 1) { return decode(new ByteInput(encoded), header.isGrey(), new
      * @param part within the image; all of it if this is empty
      * @throws IOException if the JDK does not read such an image, it is damaged, or its transparency is refused
      */
-    public static Raster decode(ImageInputStream file, boolean isGrey, Rectangle part, boolean keepsDepth, Layers layers) throws IOException {
+    public static Raster decode(
+            ImageInputStream file, boolean isGrey, Rectangle part, boolean keepsDepth, Layers layers)
+            throws IOException {
         ImageFormat format = ImageFormat.of(file);
         if (format == ImageFormat.GIF) {
             GifScreen.Frame frame = new GifScreen(file).read();
-Raster whole = layers.ignoresOpacity() ? frame.colours() : layers.flatten(frame.colours(), frame.opacity());
+            Raster whole = layers.ignoresOpacity() ? frame.colours() : layers.flatten(frame.colours(), frame.opacity());
             return part.isEmpty() ? whole : Cropping.crop(whole, new Crop(part.x, part.y, part.width, part.height));
         }
         BufferedImage image = JdkReader.read(file, reader -> {
@@ -99,15 +107,18 @@ Raster whole = layers.ignoresOpacity() ? frame.colours() : layers.flatten(frame.
             }
             return reader.read(0, param);
         });
-        
+
         ColourModel meaning = format == ImageFormat.TIFF
                 ? ColourModel.of(image.getColorModel(), TiffTags.read(file, 0))
                 : ColourModel.of(image.getColorModel(), format == ImageFormat.JPEG);
-        Raster colours = image.getType() == BufferedImage.TYPE_BYTE_GRAY && isGrey ? grey(image)
-: image.getType() == BufferedImage.TYPE_3BYTE_BGR && !isGrey ? bgr(image)
-: Samples.of(image, meaning, isGrey, keepsDepth && hasDepth(format));
-Optional<Raster> opacity = layers.ignoresOpacity() ? Optional.empty() : Opacity.of(image, file, meaning.colours(), layers);
-return opacity.isPresent() ? layers.flatten(colours, opacity.get()) : colours;
+        Raster colours = image.getType() == BufferedImage.TYPE_BYTE_GRAY && isGrey
+                ? grey(image)
+                : image.getType() == BufferedImage.TYPE_3BYTE_BGR && !isGrey
+                        ? bgr(image)
+                        : Samples.of(image, meaning, isGrey, keepsDepth && hasDepth(format));
+        Optional<Raster> opacity =
+                layers.ignoresOpacity() ? Optional.empty() : Opacity.of(image, file, meaning.colours(), layers);
+        return opacity.isPresent() ? layers.flatten(colours, opacity.get()) : colours;
     }
 
     private static Raster grey(BufferedImage image) {

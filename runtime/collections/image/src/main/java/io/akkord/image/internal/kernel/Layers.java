@@ -27,7 +27,10 @@ public record Layers(boolean takesFirstPage, Optional<Integer> background, boole
         List<ImageStep> first = steps.stream().takeWhile(Layers::isChoice).toList();
         return new Layers(
                 first.contains(new ImageStep.FirstPage()),
-                first.stream().filter(ImageStep.Flatten.class::isInstance).findFirst().map(step -> ((ImageStep.Flatten) step).rgb()),
+                first.stream()
+                        .filter(ImageStep.Flatten.class::isInstance)
+                        .findFirst()
+                        .map(step -> ((ImageStep.Flatten) step).rgb()),
                 false);
     }
 
@@ -38,13 +41,15 @@ public record Layers(boolean takesFirstPage, Optional<Integer> background, boole
 
     public void checkPages(ImageInputStream file) throws IOException {
         if (!takesFirstPage && Pages.hasSeveral(file)) {
-            throw new UnknownFormatException("it has several pages or frames; split it with Image.pages, or begin with the step new ImageStep.FirstPage()");
+            throw new UnknownFormatException(
+                    "it has several pages or frames; split it with Image.pages, or begin with the step new ImageStep.FirstPage()");
         }
     }
 
     void checkFurtherChannels(int count) throws IOException {
         if (count > 0 && !ignoresOpacity && background.isEmpty()) {
-            throw new UnknownFormatException("it has " + count + " channels besides its colors; to drop them, " + FLATTEN);
+            throw new UnknownFormatException(
+                    "it has " + count + " channels besides its colors; to drop them, " + FLATTEN);
         }
     }
 
@@ -52,7 +57,8 @@ public record Layers(boolean takesFirstPage, Optional<Integer> background, boole
     Raster flatten(Raster colours, Raster opacity) throws IOException {
         for (int pixel = 0; pixel < opacity.pixels().length; pixel++) {
             if (opacity.value(pixel) < opacity.white()) {
-                int rgb = background.orElseThrow(() -> new UnknownFormatException("it has transparent pixels; to place it on a background, " + FLATTEN));
+                int rgb = background.orElseThrow(() -> new UnknownFormatException(
+                        "it has transparent pixels; to place it on a background, " + FLATTEN));
                 blend(colours, pixel, (double) opacity.value(pixel) / opacity.white(), rgb);
             }
         }
@@ -65,7 +71,8 @@ public record Layers(boolean takesFirstPage, Optional<Integer> background, boole
             double level = colours.channels() == 1
                     ? 0.299 * (rgb >> 16) + 0.587 * (rgb >> 8 & 0xff) + 0.114 * (rgb & 0xff)
                     : rgb >> (16 - 8 * channel) & 0xff;
-            Depth.set(colours, at, (int) Math.round(share * colours.value(at) + (1 - share) * level * Depth.level(colours)));
+            Depth.set(colours, at, (int)
+                    Math.round(share * colours.value(at) + (1 - share) * level * Depth.level(colours)));
         }
     }
 }

@@ -22,7 +22,8 @@ final class Opacity {
     private Opacity() {}
 
     /** Is empty if the file has no means to be transparent. */
-    static Optional<Raster> of(BufferedImage image, ImageInputStream file, int colours, Layers layers) throws IOException {
+    static Optional<Raster> of(BufferedImage image, ImageInputStream file, int colours, Layers layers)
+            throws IOException {
         ImageFormat format = ImageFormat.of(file);
         if (format == ImageFormat.TIFF) {
             return ofTiff(image, TiffTags.read(file, 0), colours, layers);
@@ -31,21 +32,25 @@ final class Opacity {
         ColorModel model = image.getColorModel();
         if (!model.hasAlpha()) {
             boolean hasPalette = clear.isPresent() && PngChunks.hasPalette(file);
-            return clear.map(chunk -> each(image, pixel -> hasPalette ? ofEntry(chunk, pixel[0]) : ofColour(chunk, pixel)));
+            return clear.map(chunk ->
+                    each(image, pixel -> hasPalette ? ofEntry(chunk, pixel[0]) : ofColour(chunk, pixel)));
         }
         Raster opacity = image.getAlphaRaster() == null
                 ? each(image, pixel -> LEVEL * model.getAlpha(pixel[0]))
                 : ofBand(image, image.getRaster().getNumBands() - 1);
         // Many programs leave the fourth byte of a BMP file at 0.
-        boolean isUnused = format == ImageFormat.BMP && IntStream.range(0, opacity.pixels().length).allMatch(at -> opacity.value(at) == 0);
+        boolean isUnused = format == ImageFormat.BMP
+                && IntStream.range(0, opacity.pixels().length).allMatch(at -> opacity.value(at) == 0);
         return isUnused ? Optional.empty() : Optional.of(opacity);
     }
 
     /** A further sample is the opacity if the tags say so, or if they say nothing about the only one. */
-    private static Optional<Raster> ofTiff(BufferedImage image, TiffTags tags, int colours, Layers layers) throws IOException {
+    private static Optional<Raster> ofTiff(BufferedImage image, TiffTags tags, int colours, Layers layers)
+            throws IOException {
         int further = image.getRaster().getNumBands() - colours;
         long[] meanings = tags.all(TiffTags.EXTRA_SAMPLES);
-        int first = (int) LongStream.of(meanings).takeWhile(meaning -> meaning == 0).count();
+        int first =
+                (int) LongStream.of(meanings).takeWhile(meaning -> meaning == 0).count();
         boolean hasAlpha = meanings.length == 0 ? further == 1 : first < Math.min(further, meanings.length);
         layers.checkFurtherChannels(further - (hasAlpha ? 1 : 0));
         return hasAlpha ? Optional.of(ofBand(image, colours + first)) : Optional.empty();
@@ -63,7 +68,8 @@ final class Opacity {
     /** The chunk has the samples of the one transparent color, with two bytes for each. */
     private static int ofColour(byte[] clear, int[] pixel) {
         for (int band = 0; band < pixel.length; band++) {
-            if (clear.length < 2 * pixel.length || pixel[band] != ((clear[2 * band] & 0xff) << 8 | clear[2 * band + 1] & 0xff)) {
+            if (clear.length < 2 * pixel.length
+                    || pixel[band] != ((clear[2 * band] & 0xff) << 8 | clear[2 * band + 1] & 0xff)) {
                 return OPAQUE;
             }
         }

@@ -1,8 +1,5 @@
 package io.akkord.image.internal.kernel;
 
-import org.bytedeco.opencv.global.opencv_imgproc;
-import io.akkord.image.raster.ImageStep;
-import io.akkord.image.internal.format.PngChunks;
 import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_ANYCOLOR;
 import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_ANYDEPTH;
 import static org.bytedeco.opencv.global.opencv_imgcodecs.IMREAD_IGNORE_ORIENTATION;
@@ -11,14 +8,16 @@ import io.akkord.image.internal.format.ByteInput;
 import io.akkord.image.internal.format.ImageFormat;
 import io.akkord.image.internal.format.ImageHeader;
 import io.akkord.image.internal.format.JpegEnd;
-import io.akkord.image.internal.format.Pages;
+import io.akkord.image.internal.format.PngChunks;
 import io.akkord.image.internal.format.UnknownFormatException;
 import io.akkord.image.raster.ImageException;
+import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
 import java.io.IOException;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.opencv.global.opencv_core;
 import org.bytedeco.opencv.global.opencv_imgcodecs;
+import org.bytedeco.opencv.global.opencv_imgproc;
 import org.bytedeco.opencv.opencv_core.Mat;
 
 /** OpenCV, one thread a task: slots share the processors already. */
@@ -36,7 +35,7 @@ final class OpenCvKernel implements Kernel {
     }
 
     @Override
-public Picture decode(String name, byte[] encoded, Decoding decoding) {
+    public Picture decode(String name, byte[] encoded, Decoding decoding) {
         ImageHeader header = decoding.check(name, encoded);
         try {
             decoding.layers().checkPages(new ByteInput(encoded));
@@ -52,7 +51,8 @@ public Picture decode(String name, byte[] encoded, Decoding decoding) {
     /** OpenCV overlooks the transparent color of a grey PNG file. */
     private static boolean hasClearColours(ImageHeader header, byte[] encoded) {
         try {
-            return header.format() == ImageFormat.PNG && PngChunks.transparency(new ByteInput(encoded)).isPresent();
+            return header.format() == ImageFormat.PNG
+                    && PngChunks.transparency(new ByteInput(encoded)).isPresent();
         } catch (IOException | IndexOutOfBoundsException damaged) {
             // The decoder reports it.
             return false;
@@ -62,13 +62,23 @@ public Picture decode(String name, byte[] encoded, Decoding decoding) {
     private Picture byOpenCv(String name, byte[] encoded, ImageHeader header, Decoding decoding) throws IOException {
         JpegEnd.check(name, encoded);
         // OpenCV cuts 16 bits of a PNG file to their upper bytes, but it would round those of a TIFF file.
-        boolean allBits = header.format() == ImageFormat.TIFF || (header.format() == ImageFormat.PNG && decoding.keepsDepth());
+        boolean allBits =
+                header.format() == ImageFormat.TIFF || (header.format() == ImageFormat.PNG && decoding.keepsDepth());
         boolean withOpacity = !decoding.layers().ignoresOpacity()
-                && (header.format() == ImageFormat.WEBP || (header.format() == ImageFormat.PNG && PngChunks.hasAlphaChannel(new ByteInput(encoded))));
-        Mat image = unpack(name, encoded, withOpacity ? opencv_imgcodecs.IMREAD_UNCHANGED : flags(decoding.reductionOf(header)) | (allBits ? IMREAD_ANYDEPTH : 0));
+                && (header.format() == ImageFormat.WEBP
+                        || (header.format() == ImageFormat.PNG && PngChunks.hasAlphaChannel(new ByteInput(encoded))));
+        Mat image = unpack(
+                name,
+                encoded,
+                withOpacity
+                        ? opencv_imgcodecs.IMREAD_UNCHANGED
+                        : flags(decoding.reductionOf(header)) | (allBits ? IMREAD_ANYDEPTH : 0));
         if (!image.empty()) {
-            OpenCvPicture stored = image.channels() == 4 ? flattened(image, decoding.layers()) : new OpenCvPicture(image, image.channels() == 3);
-            return Orientation.upright(decoding.keepsDepth() ? stored : stored.apply(new ImageStep.EightBits()), encoded);
+            OpenCvPicture stored = image.channels() == 4
+                    ? flattened(image, decoding.layers())
+                    : new OpenCvPicture(image, image.channels() == 3);
+            return Orientation.upright(
+                    decoding.keepsDepth() ? stored : stored.apply(new ImageStep.EightBits()), encoded);
         }
         image.close();
         if (header.format() == ImageFormat.TIFF) {
@@ -80,7 +90,8 @@ public Picture decode(String name, byte[] encoded, Decoding decoding) {
 
     private static OpenCvPicture flattened(Mat bgra, Layers layers) throws IOException {
         Mat bgr = new Mat();
-        try (bgra; Mat alpha = new Mat()) {
+        try (bgra;
+                Mat alpha = new Mat()) {
             opencv_core.extractChannel(bgra, alpha, 3);
             opencv_imgproc.cvtColor(bgra, bgr, opencv_imgproc.COLOR_BGRA2BGR);
             opencv_core.bitwise_not(alpha, alpha);
@@ -89,7 +100,8 @@ public Picture decode(String name, byte[] encoded, Decoding decoding) {
             }
             opencv_core.bitwise_not(alpha, alpha);
             try (bgr) {
-                return OpenCvPicture.of(layers.flatten(OpenCvRasters.raster(bgr, true), OpenCvRasters.raster(alpha, false)));
+                return OpenCvPicture.of(
+                        layers.flatten(OpenCvRasters.raster(bgr, true), OpenCvRasters.raster(alpha, false)));
             }
         }
     }
@@ -98,7 +110,7 @@ public Picture decode(String name, byte[] encoded, Decoding decoding) {
     Picture byJdk(String name, byte[] encoded, Decoding decoding) {
         ImageHeader header = decoding.check(name, encoded);
         JpegEnd.check(name, encoded);
-        
+
         Raster stored;
         try {
             stored = JavaDecoder.decode(encoded, header, decoding);

@@ -72,8 +72,14 @@ final class OpenCvPicture implements Picture {
 
     @Override
     public Picture apply(ImageStep step) {
-if (Layers.isChoice(step) || (step instanceof ImageStep.EightBits && !has16Bits())) { return this; }
-if (step instanceof ImageStep.EightBits) { try (this) { return upperBytes(); } }
+        if (Layers.isChoice(step) || (step instanceof ImageStep.EightBits && !has16Bits())) {
+            return this;
+        }
+        if (step instanceof ImageStep.EightBits) {
+            try (this) {
+                return upperBytes();
+            }
+        }
         Mat next = new Mat();
         try {
             if (has16Bits()) {

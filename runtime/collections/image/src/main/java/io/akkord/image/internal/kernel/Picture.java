@@ -26,11 +26,12 @@ public interface Picture extends AutoCloseable {
      */
     byte[] encode(String format, int quality);
 
-/** Encodes like {@link #encode}, but refuses a format that would drop half of the bits. */
+    /** Encodes like {@link #encode}, but refuses a format that would drop half of the bits. */
     default byte[] encodeAllBits(String format, int quality) {
         if (has16Bits() && !Depth.isKeptBy(format)) {
-            throw new ImageException("it has 16 bits per sample, but " + format + " keeps only 8; write PNG or TIFF, or apply"
-                    + " ImageStep.EightBits, or RescaleIntensity if the values have 12 bits");
+            throw new ImageException(
+                    "it has 16 bits per sample, but " + format + " keeps only 8; write PNG or TIFF, or apply"
+                            + " ImageStep.EightBits, or RescaleIntensity if the values have 12 bits");
         }
         return encode(format, quality);
     }

@@ -1,18 +1,18 @@
 package io.akkord.image.internal.tile;
 
-import io.akkord.storage.StoredFile;
-import io.akkord.storage.Storage;
-import io.akkord.image.internal.kernel.Layers;
-import java.util.Optional;
 import io.akkord.api.Operation1;
 import io.akkord.array.Block;
 import io.akkord.array.Region;
 import io.akkord.image.internal.format.ImageHeader;
 import io.akkord.image.internal.kernel.JavaDecoder;
+import io.akkord.image.internal.kernel.Layers;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.Raster;
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
 import java.awt.Rectangle;
 import java.io.IOException;
+import java.util.Optional;
 import javax.imageio.stream.ImageInputStream;
 
 /**
@@ -23,7 +23,9 @@ import javax.imageio.stream.ImageInputStream;
  * @param layers what becomes of transparency; without it, that is ignored
  * @param version makes the tasks for a changed file other tasks
  */
-public record TileFile(String file, int width, int height, int channels, Optional<Layers> layers, Optional<String> version) implements Operation1<Region, Block> {
+public record TileFile(
+        String file, int width, int height, int channels, Optional<Layers> layers, Optional<String> version)
+        implements Operation1<Region, Block> {
 
     private static final int COLOURS = 3;
 
@@ -37,12 +39,18 @@ public record TileFile(String file, int width, int height, int channels, Optiona
      *
      * @throws ImageException if there is no such file, or no image in it that can be read by its parts
      */
-public static TileFile of(String file, Layers layers) {
+    public static TileFile of(String file, Layers layers) {
         return open(file, in -> {
             ImageHeader header = JavaDecoder.header(in);
             layers.checkPages(in);
             StoredFile stored = Storage.guarded().stat(file);
-            return new TileFile(file, header.width(), header.height(), header.isGrey() ? 1 : COLOURS, Optional.of(layers), Optional.of(stored.size() + " " + stored.version()));
+            return new TileFile(
+                    file,
+                    header.width(),
+                    header.height(),
+                    header.isGrey() ? 1 : COLOURS,
+                    Optional.of(layers),
+                    Optional.of(stored.size() + " " + stored.version()));
         });
     }
 
@@ -81,4 +89,6 @@ public static TileFile of(String file, Layers layers) {
             throw new ImageException("the image " + file + " has changed size since the graph was built: "
                     + header.width() + " x " + header.height() + " instead of " + width + " x " + height);
         }
-        return JavaDecoder.decode(in, channels == 1, part, keepsDepth, layers.orElse(Layers.IGNORED)); } }
+        return JavaDecoder.decode(in, channels == 1, part, keepsDepth, layers.orElse(Layers.IGNORED));
+    }
+}

@@ -1,13 +1,11 @@
 package io.akkord.image.internal.tile;
 
-import io.akkord.image.internal.kernel.Layers;
 import io.akkord.api.Operation1;
 import io.akkord.array.Block;
 import io.akkord.array.Region;
-import io.akkord.image.internal.format.Pages;
+import io.akkord.image.internal.kernel.Layers;
 import io.akkord.image.internal.kernel.Orientation;
 import io.akkord.image.raster.ImageException;
-import io.akkord.storage.Storage;
 import java.io.IOException;
 import javax.imageio.stream.ImageInputStream;
 
@@ -23,9 +21,10 @@ public record UprightFile(TileFile stored, Orientation orientation) implements O
      *
      * @throws ImageException as {@link TileFile#of}
      */
-    public static UprightFile of(String path, Layers layers) { TileFile stored = TileFile.of(path, layers);
+    public static UprightFile of(String path, Layers layers) {
+        TileFile stored = TileFile.of(path, layers);
         try (ImageInputStream in = StoredInput.open(path)) {
-            
+
             return new UprightFile(stored, Orientation.of(in));
         } catch (IOException e) {
             throw new ImageException("the image " + path + " cannot be read: " + e.getMessage(), e);

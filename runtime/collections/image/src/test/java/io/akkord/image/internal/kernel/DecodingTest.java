@@ -28,7 +28,8 @@ class DecodingTest {
     }
 
     private static Raster decode(Kernel kernel, byte[] file, long mostPixels, int reduction) {
-        try (Picture picture = kernel.decode("photo", file, new Decoding(mostPixels, true, reduction, Layers.IGNORED))) {
+        try (Picture picture =
+                kernel.decode("photo", file, new Decoding(mostPixels, true, reduction, Layers.IGNORED))) {
             return picture.raster();
         }
     }

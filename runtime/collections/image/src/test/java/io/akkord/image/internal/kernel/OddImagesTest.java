@@ -1,16 +1,15 @@
 package io.akkord.image.internal.kernel;
 
-import io.akkord.image.internal.tile.FullDepthFile;
-import io.akkord.array.DType;
-import io.akkord.array.Create;
-import io.akkord.array.Chunks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.array.Block;
+import io.akkord.array.Chunks;
+import io.akkord.array.Create;
+import io.akkord.array.DType;
 import io.akkord.array.Region;
 import io.akkord.execution.inline.InlineSession;
-import io.akkord.image.LargeImages;
 import io.akkord.image.TestImages;
+import io.akkord.image.internal.tile.FullDepthFile;
 import io.akkord.image.internal.tile.TileSteps;
 import io.akkord.image.internal.tile.UprightFile;
 import io.akkord.image.raster.Raster;
@@ -56,7 +55,8 @@ class OddImagesTest {
             String name = "seed " + seed + ", " + image.name();
             Raster bytes = Depth.upperBytes(image.upright());
             for (Kernel kernel : List.of(Kernel.load(), new JdkDecoding())) {
-                try (Picture picture = kernel.decode(name, image.file(), new Decoding(1000, false, 1, Layers.IGNORED))) {
+                try (Picture picture =
+                        kernel.decode(name, image.file(), new Decoding(1000, false, 1, Layers.IGNORED))) {
                     assertSame(picture.raster(), bytes, name + " by " + kernel.name());
                 }
                 try (Picture picture = kernel.decode(name, image.file(), new Decoding(1000, true, 1, Layers.IGNORED))) {
@@ -82,10 +82,13 @@ class OddImagesTest {
 
     private float[] valuesByParts(OddImage image, int side) throws IOException {
         try (InlineSession session = new InlineSession()) {
-            UprightFile file = UprightFile.of(Files.write(folder.resolve("image"), image.file()).toString(), Layers.IGNORED);
-long[] size = file.size();
-Chunks chunks = file.stored().channels() == 1 ? Chunks.regular(size, side, side) : Chunks.regular(new long[] {size[0], size[1], 3}, side, side, 3);
-return Create.fromRegions(chunks, DType.FLOAT, new FullDepthFile(file))
+            UprightFile file = UprightFile.of(
+                    Files.write(folder.resolve("image"), image.file()).toString(), Layers.IGNORED);
+            long[] size = file.size();
+            Chunks chunks = file.stored().channels() == 1
+                    ? Chunks.regular(size, side, side)
+                    : Chunks.regular(new long[] {size[0], size[1], 3}, side, side, 3);
+            return Create.fromRegions(chunks, DType.FLOAT, new FullDepthFile(file))
                     .compute(session)
                     .floats();
         }

@@ -37,11 +37,7 @@ public interface DataAccess {
 
     Optional<SplitKey> splitKey(Dataset dataset);
 
-boolean isPart(Dataset dataset);
-
-    
-
-    
+    boolean isPart(Dataset dataset);
 
     void markAsAboutOneRow(LearnException refusal);
 

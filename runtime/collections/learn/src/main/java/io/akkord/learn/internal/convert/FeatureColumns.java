@@ -68,7 +68,9 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
         }
         texts.stream().map(all::get).forEach(FeatureColumns::requireText);
         // A workflow whose history has such a prediction goes on with it.
-if (byOrder && !allowsPositions && Recorded.mayAdd("the refusal of features by position")) { FeatureMatch.refusePositions(names, ". If they are in its order, use Inference.byPosition or --by-position");
+        if (byOrder && !allowsPositions && Recorded.mayAdd("the refusal of features by position")) {
+            FeatureMatch.refusePositions(
+                    names, ". If they are in its order, use Inference.byPosition or --by-position");
         }
         return new FeatureColumns(all, numbers, texts);
     }

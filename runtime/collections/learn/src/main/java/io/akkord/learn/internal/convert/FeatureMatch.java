@@ -47,7 +47,9 @@ public final class FeatureMatch {
     /** Matches the rows of a dataset, and refuses them if a feature is missing or has another unit. */
     public static FeatureMatch of(Model model, Layout given, boolean allowsPositions) {
         FeatureMatch match = new FeatureMatch(model, given, Set.of());
-        if (!allowsPositions && isUnnamed(model.layout()) && !isUnnamed(given)
+        if (!allowsPositions
+                && isUnnamed(model.layout())
+                && !isUnnamed(given)
                 && Names.indexOf(model.layout().name(0), features(given)) < 0) {
             refusePositions(features(given), "");
         }
@@ -59,11 +61,13 @@ public final class FeatureMatch {
         return match;
     }
 
-static void refusePositions(List<String> columns, String otherRemedy) {
+    static void refusePositions(List<String> columns, String otherRemedy) {
         if (columns.size() > 1) {
-            throw new LearnException("the features of the model have no names, so it cannot check the order of the columns "
-                    + UnicodeText.truncate(String.join(", ", columns), 200)
-                    + "; name them x0, x1 and so on, or give the model the names of its features" + otherRemedy);
+            throw new LearnException(
+                    "the features of the model have no names, so it cannot check the order of the columns "
+                            + UnicodeText.truncate(String.join(", ", columns), 200)
+                            + "; name them x0, x1 and so on, or give the model the names of its features"
+                            + otherRemedy);
         }
     }
 

@@ -61,23 +61,26 @@ public final class ImageFiles {
         return examples(embedder(embedding, ((LayerFeatures) embedding).pixels()), images, skipsDamaged);
     }
 
-/** Does the same as {@link #pixelsOf} in stored graphs, which ignore transparency and further pages. */
+    /** Does the same as {@link #pixelsOf} in stored graphs, which ignore transparency and further pages. */
     public static Decoded pixelsOfAny(Pixels pixels, List<Labelled> images, boolean skipsDamaged) throws IOException {
         return examples(image -> FittedImage.row(withoutLayers(image), pixels, Optional.empty()), images, skipsDamaged);
     }
 
     /** Does the same as {@link #embeddingsOf} in stored graphs. */
-    public static Decoded embeddingsOfAny(Transform embedding, List<Labelled> images, boolean skipsDamaged) throws IOException {
+    public static Decoded embeddingsOfAny(Transform embedding, List<Labelled> images, boolean skipsDamaged)
+            throws IOException {
         return embedded(embedding, ((LayerFeatures) embedding).pixels(), images, skipsDamaged);
     }
 
     /** As above, with these pixels instead of the layer's own. */
-    public static Decoded embedded(Transform layer, Pixels pixels, List<Labelled> images, boolean skipsDamaged) throws IOException {
+    public static Decoded embedded(Transform layer, Pixels pixels, List<Labelled> images, boolean skipsDamaged)
+            throws IOException {
         return examples(embedder(layer, pixels).compose(ImageFiles::withoutLayers), images, skipsDamaged);
     }
 
     private static Function<Image, double[]> embedder(Transform layer, Pixels pixels) {
-        return image -> layer.apply(Rows.of(FittedImage.row(image, pixels, layer.imagePreprocessing()))).row(0);
+        return image -> layer.apply(Rows.of(FittedImage.row(image, pixels, layer.imagePreprocessing())))
+                .row(0);
     }
 
     public static Image withoutLayers(Image image) {

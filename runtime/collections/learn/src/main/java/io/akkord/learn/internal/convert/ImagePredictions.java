@@ -38,7 +38,6 @@ public record ImagePredictions(PredictionColumns predicted, OnDamage onDamage) {
         return rows(model, Feed.map(files.iterator(), file -> ImageFiles.withoutLayers(ImageFiles.read(file))));
     }
 
-
     public Partition ofImages(Model model, List<Image> images) throws IOException, SQLException {
         return rows(model, images.iterator());
     }

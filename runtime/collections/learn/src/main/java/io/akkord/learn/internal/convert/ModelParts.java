@@ -67,9 +67,15 @@ public record ModelParts(List<Transform> steps, Model core, Optional<ThresholdMo
     /** Returns a copy of a model whose steps accept categories that they have not seen. */
     public static Model allowingUnknownCategories(Model model) {
         return switch (model) {
-            case ThresholdModel outer -> new ThresholdModel(allowingUnknownCategories(outer.model()), outer.label(), outer.threshold());
-            case PreparedModel outer -> new PreparedModel(
-                    outer.layout(), outer.steps().stream().map(Transform::allowingUnknownCategories).toList(), allowingUnknownCategories(outer.model()));
+            case ThresholdModel outer ->
+                new ThresholdModel(allowingUnknownCategories(outer.model()), outer.label(), outer.threshold());
+            case PreparedModel outer ->
+                new PreparedModel(
+                        outer.layout(),
+                        outer.steps().stream()
+                                .map(Transform::allowingUnknownCategories)
+                                .toList(),
+                        allowingUnknownCategories(outer.model()));
             default -> model;
         };
     }

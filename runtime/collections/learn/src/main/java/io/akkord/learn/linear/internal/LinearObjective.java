@@ -1,6 +1,5 @@
 package io.akkord.learn.linear.internal;
 
-import java.util.stream.IntStream;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.internal.matrix.DesignMatrix;
 import io.akkord.learn.internal.matrix.VectorMath;
@@ -8,6 +7,7 @@ import io.akkord.learn.linear.internal.solve.Slope;
 import io.akkord.learn.prepare.internal.fitted.Moments;
 import java.util.Arrays;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * The mean loss of a linear model plus its penalty. A point has, for each score, the coefficients and then the intercept of the
@@ -28,7 +28,8 @@ public record LinearObjective(
         double weight = features.weights()[0];
         double penalty = strength / weight;
         double[] origins = DesignMatrix.origins(features);
-        double[] scales = IntStream.range(0, origins.length).mapToDouble(features::variation)
+        double[] scales = IntStream.range(0, origins.length)
+                .mapToDouble(features::variation)
                 .map(square -> Math.sqrt(square / weight + VARIANCE_PER_PENALTY * penalty))
                 .toArray();
         if (!DoubleStream.of(scales).allMatch(Double::isFinite) || !Double.isFinite(loss.unit())) {

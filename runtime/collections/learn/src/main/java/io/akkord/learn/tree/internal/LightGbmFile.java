@@ -28,7 +28,7 @@ public final class LightGbmFile {
         }
 
         Optional<CategoryCodes> step = PandasCategories.step(text, form.layout());
-if (step.isEmpty()) {
+        if (step.isEmpty()) {
             return new TreeModel(
                     form.layout(), form.target(), form.isForest(), trees, form.objective(), 1, Optional.empty());
         }

@@ -1,9 +1,9 @@
 package io.akkord.learn.linear.internal.solve;
 
-import io.akkord.learn.prepare.internal.fitted.Moments;
 import io.akkord.array.internal.dense.Dense;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.internal.fitting.Interrupts;
+import io.akkord.learn.prepare.internal.fitted.Moments;
 import java.util.Arrays;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;

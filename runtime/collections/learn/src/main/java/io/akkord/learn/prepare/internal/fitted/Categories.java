@@ -8,7 +8,6 @@ import io.akkord.learn.data.LearnException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -60,7 +59,7 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
         return new Categories(features, most, all);
     }
 
-/** Refuses features whose values were merged, and warns of those whose values are too rare to learn from. */
+    /** Refuses features whose values were merged, and warns of those whose values are too rare to learn from. */
     void check(Dataset data) {
         long rows = data.count();
         List<String> merged = data.mergedColumns().orElse(List.of());
@@ -69,9 +68,12 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
                 throw rounded(features.get(i));
             }
             if (values.get(i).size() > Math.max(50, rows / 2)) {
-                System.getLogger(Categories.class.getName()).log(System.Logger.Level.WARNING,
-                        "\"" + features.get(i).name() + "\" has " + values.get(i).size() + " categories in " + rows
-                        + " rows; leave it out if it is an identifier, or use Prepare.words for free text");
+                System.getLogger(Categories.class.getName())
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "\"" + features.get(i).name() + "\" has "
+                                        + values.get(i).size() + " categories in " + rows
+                                        + " rows; leave it out if it is an identifier, or use Prepare.words for free text");
             }
         }
     }
@@ -80,16 +82,16 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
     void requireUnrounded() {
         for (int i = 0; i < features.size(); i++) {
             if (!features.get(i).isText()
-                    && values.get(i).stream().anyMatch(value -> !value.isEmpty() && Math.abs(Double.parseDouble(value)) >= 0x1p53)) {
+                    && values.get(i).stream()
+                            .anyMatch(value -> !value.isEmpty() && Math.abs(Double.parseDouble(value)) >= 0x1p53)) {
                 throw rounded(features.get(i));
             }
         }
     }
 
     private static LearnException rounded(Feature feature) {
-        return new LearnException("\"" + feature.name()
-                + "\" has numbers of 16 or more digits that a dataset cannot keep apart as categories; cast the column to VARCHAR");
+        return new LearnException(
+                "\"" + feature.name()
+                        + "\" has numbers of 16 or more digits that a dataset cannot keep apart as categories; cast the column to VARCHAR");
     }
-
-
 }

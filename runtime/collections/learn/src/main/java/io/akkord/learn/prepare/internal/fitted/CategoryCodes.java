@@ -27,7 +27,9 @@ public record CategoryCodes(Indicators indicators, List<int[]> codes) implements
                         input,
                         features,
                         categories.stream()
-                                .map(all -> all.stream().sorted().toList()).toList(), true),
+                                .map(all -> all.stream().sorted().toList())
+                                .toList(),
+                        true),
                 categories.stream()
                         .map(all -> IntStream.range(0, all.size())
                                 .boxed()
@@ -38,7 +40,7 @@ public record CategoryCodes(Indicators indicators, List<int[]> codes) implements
     }
 
     /** For workers. */
-public static Transform of(Dataset data, Categories seen) {
+    public static Transform of(Dataset data, Categories seen) {
         seen.requireUnrounded();
         seen.check(data);
         return new CategoryCodes(data.layout(), seen.features(), seen.values());

@@ -1,18 +1,16 @@
 package io.akkord.learn.prepare.internal.fitted;
 
-import io.akkord.learn.data.internal.RowRefusals;
-import java.util.stream.Collectors;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.data.internal.RowRefusals;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,11 +20,10 @@ import java.util.stream.Stream;
  * @param categories of each feature, sorted
  * @param refusesUnknown whether another value is an error; otherwise all its numbers are 0
  */
-public record Indicators(Layout input, List<Feature> features, List<List<String>> categories, boolean refusesUnknown) implements Transform {
+public record Indicators(Layout input, List<Feature> features, List<List<String>> categories, boolean refusesUnknown)
+        implements Transform {
 
-
-
-private static final String REFUSES_UNKNOWN = "refuses-unknown";
+    private static final String REFUSES_UNKNOWN = "refuses-unknown";
     private static final int MOST_SHOWN = 10;
 
     public Indicators {
@@ -39,7 +36,7 @@ private static final String REFUSES_UNKNOWN = "refuses-unknown";
     }
 
     /** For workers. */
-public static Transform of(Dataset data, Categories seen) {
+    public static Transform of(Dataset data, Categories seen) {
         seen.requireUnrounded();
         seen.check(data);
         return new Indicators(data.layout(), seen.features(), seen.values(), true);
@@ -85,21 +82,20 @@ public static Transform of(Dataset data, Categories seen) {
         });
     }
 
-
-
     @Override
     public double storedPerRow(double given) {
         return given + features.stream().filter(Feature::isText).count();
     }
 
     /** Returns for each feature and row the index of the category, or a negative number. */
-int[][] indicesIn(Rows rows, boolean acceptsMissing) {
+    int[][] indicesIn(Rows rows, boolean acceptsMissing) {
         int[][] indices = new int[features.size()][];
         for (int i = 0; i < indices.length; i++) {
             Feature feature = features.get(i);
             indices[i] = feature.codesIn(rows, categories.get(i));
             for (int row = 0; refusesUnknown && row < rows.count(); row++) {
-                if (indices[i][row] < 0 && !(acceptsMissing && feature.in(rows, row).isEmpty())) {
+                if (indices[i][row] < 0
+                        && !(acceptsMissing && feature.in(rows, row).isEmpty())) {
                     throw unknown(feature.name(), feature.in(rows, row), categories.get(i));
                 }
             }
@@ -109,7 +105,8 @@ int[][] indicesIn(Rows rows, boolean acceptsMissing) {
 
     private static LearnException unknown(String feature, String value, List<String> known) {
         String some = known.stream().limit(MOST_SHOWN).map(Indicators::shown).collect(Collectors.joining(", "));
-        return RowRefusals.of("\"" + feature + "\" has the value " + shown(value) + ", which was not among its categories in training ("
+        return RowRefusals.of("\"" + feature + "\" has the value " + shown(value)
+                + ", which was not among its categories in training ("
                 + some + (known.size() > MOST_SHOWN ? " and more" : "")
                 + "); correct it, or accept such values with Models.allowingUnknownCategories or --allow-unknown");
     }
@@ -121,7 +118,9 @@ int[][] indicesIn(Rows rows, boolean acceptsMissing) {
     public void write(ModelWriter out) {
         out.setting("columns", features.stream().map(Feature::name).toList());
         out.setting("categories", categories);
-if (refusesUnknown) { out.setting(REFUSES_UNKNOWN, true); }
+        if (refusesUnknown) {
+            out.setting(REFUSES_UNKNOWN, true);
+        }
     }
 
     public static Indicators read(ModelReader in) {
@@ -131,6 +130,8 @@ if (refusesUnknown) { out.setting(REFUSES_UNKNOWN, true); }
                         .map(name -> Feature.of(in.layout(), name))
                         .toList(),
                 Stream.of(in.setting("categories", String[][].class))
-                        .map(List::of).toList(), in.has(REFUSES_UNKNOWN) && in.setting(REFUSES_UNKNOWN, Boolean.class));
+                        .map(List::of)
+                        .toList(),
+                in.has(REFUSES_UNKNOWN) && in.setting(REFUSES_UNKNOWN, Boolean.class));
     }
 }

@@ -83,7 +83,7 @@ public record Moments(double[] weights, double[] means, double[] squares) {
         squares[column] += square + before * distance * step;
     }
 
-/** 1 for a constant feature, so that it can be divided by. */
+    /** 1 for a constant feature, so that it can be divided by. */
     double deviation(int column) {
         return variation(column) == 0 ? 1 : Math.sqrt(squares[column] / weights[column]);
     }

@@ -1,11 +1,11 @@
 package io.akkord.learn.svm.internal.solve;
 
-import java.util.stream.IntStream;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.internal.fitting.Require;
 import io.akkord.learn.prepare.internal.fitted.Moments;
 import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import libsvm.svm_parameter;
 
 /**
@@ -60,7 +60,10 @@ public record Solver(Kernel kernel, int degree, OptionalDouble gamma, double off
     /** For workers. */
     public Solver scaledTo(Moments features) {
         double mean = DoubleStream.of(features.means()).average().orElseThrow();
-        double spread = IntStream.range(0, features.means().length).mapToDouble(features::variation).sum() / features.weights()[0]
+        double spread = IntStream.range(0, features.means().length)
+                                .mapToDouble(features::variation)
+                                .sum()
+                        / features.weights()[0]
                 + DoubleStream.of(features.means())
                         .map(own -> (own - mean) * (own - mean))
                         .sum();

@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 /** LightGBM's Python package replaces the categories of a data frame by their codes, and lists them in the last line of its text. */
 public final class PandasCategories {
 
-
     private static final Pattern NUMBER = Pattern.compile("(?i)[-+]?[\\d.]+(e[-+]?\\d+)?|true|false|yes|no");
     private static final String LINE = "\npandas_categorical:";
 
     private PandasCategories() {}
 
     /** Returns the step that does the same, if the model was trained on such columns. Those with categories of text take texts. */
-    public static Optional<CategoryCodes> step(String text, Layout coded) { JsonNode lists = parse(text);
+    public static Optional<CategoryCodes> step(String text, Layout coded) {
+        JsonNode lists = parse(text);
         if (lists.isEmpty()) {
             return Optional.empty();
         }
@@ -48,7 +48,12 @@ public final class PandasCategories {
         IntStream.range(0, columns.size())
                 .filter(i ->
                         values(lists.get(i)).anyMatch(value -> value.asText().isEmpty()))
-                .findFirst().ifPresent(i -> { throw new LearnException("\"" + columns.get(i) + "\" has the empty string as a category, which cannot be told from NULL here; rename that category in your data and in the line pandas_categorical of the model's file"); });
+                .findFirst()
+                .ifPresent(i -> {
+                    throw new LearnException(
+                            "\"" + columns.get(i)
+                                    + "\" has the empty string as a category, which cannot be told from NULL here; rename that category in your data and in the line pandas_categorical of the model's file");
+                });
         Layout raw = Layout.of(
                 coded.numbers().stream().filter(name -> !texts.contains(name)).toList(), texts);
         return Optional.of(new CategoryCodes(
@@ -58,8 +63,6 @@ public final class PandasCategories {
                         .map(list -> values(list).map(PandasCategories::name).toList())
                         .toList()));
     }
-
-
 
     private static JsonNode parse(String text) {
         int at = text.lastIndexOf(LINE);

@@ -16,8 +16,6 @@ import java.util.stream.Stream;
  */
 final class PandasColumns {
 
-
-
     private static final Pattern CATEGORICAL = Pattern.compile("\n\\[categorical_(?:feature|column): ([\\d,]+)]");
     private static final Pattern VALUES = Pattern.compile("\nfeature_infos=(.*)");
     private static final Pattern WHOLE_RANGE = Pattern.compile("\\[\\d{1,9}:(\\d{1,9})]");
@@ -77,8 +75,10 @@ final class PandasColumns {
             int to = i + 1 == lists.size() ? values.size() : features.get(i + 1);
             int other = values.subList(from, to).indexOf("[0:" + (lists.get(i).size - 1) + "]");
             if (!lists.get(i).hasWords && other >= 0 && from + other != features.get(i)) {
-                throw new LearnException("the LightGBM text has pandas categories that belong to feature " + features.get(i) + ", counted from 0, or to feature " + (from + other)
- + " if that was an ordered category; delete the line pandas_categorical from the file, and give all categories as their codes");
+                throw new LearnException(
+                        "the LightGBM text has pandas categories that belong to feature " + features.get(i)
+                                + ", counted from 0, or to feature " + (from + other)
+                                + " if that was an ordered category; delete the line pandas_categorical from the file, and give all categories as their codes");
             }
         }
     }

@@ -45,14 +45,23 @@ public record Footprint(long rows, double rowBytes, int sampleRows, double sampl
                 .map(bytes -> (int) Math.min(data.count(), DatasetShards.needed(data.bytes(), bytes)))
                 .orElse(1);
         shardBytes.ifPresent(bytes -> DatasetShards.requireParts(asked, bytes, parts, partsName));
-        if (asked == 1 && bytes(1) <= SMALL_BYTES) { return Task.literal(1); }
-return Task.call(shardBytes.isPresent() ? Footprint::chooseShards : Footprint::requireOneShard, this, asked, parts, partsName).impure();
+        if (asked == 1 && bytes(1) <= SMALL_BYTES) {
+            return Task.literal(1);
+        }
+        return Task.call(
+                        shardBytes.isPresent() ? Footprint::chooseShards : Footprint::requireOneShard,
+                        this,
+                        asked,
+                        parts,
+                        partsName)
+                .impure();
     }
 
-public int requireOneShard(int asked, int parts, String partsName) {
+    public int requireOneShard(int asked, int parts, String partsName) {
         int shards = fewestShards(asked, parts, partsName);
         if (shards > 1) {
-            throw new LearnException(shortage() + "; give the workers more memory, use a sample, or call withShardBytes to grow each tree on one of at least "
+            throw new LearnException(shortage()
+                    + "; give the workers more memory, use a sample, or call withShardBytes to grow each tree on one of at least "
                     + shards + " shards, which may cost accuracy");
         }
         return shards;

@@ -1,12 +1,12 @@
 package io.akkord.learn.tree.internal.rows;
 
-import io.akkord.learn.data.Transform;
 import io.akkord.api.Blob;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.SparseIndex;
+import io.akkord.learn.data.Transform;
 import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.data.internal.Partition;
 import io.akkord.learn.internal.fitting.Interrupts;
@@ -62,11 +62,11 @@ public record RowFile(
             throws IOException {
         Examples raw = partition.select(classes, stored);
         Rows rows = raw.rows();
-for (Transform step : data.transforms()) {
-// Only validation rows can have new categories, which are missing values to LightGBM too.
-rows = step.allowingUnknownCategories().applySparse(rows);
-}
-return write(data.target().classes(), raw.with(data.isSparse() ? rows : rows.dense()));
+        for (Transform step : data.transforms()) {
+            // Only validation rows can have new categories, which are missing values to LightGBM too.
+            rows = step.allowingUnknownCategories().applySparse(rows);
+        }
+        return write(data.target().classes(), raw.with(data.isSparse() ? rows : rows.dense()));
     }
 
     private static RowFile write(List<String> classes, Examples examples) throws IOException {
