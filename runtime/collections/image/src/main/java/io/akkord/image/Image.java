@@ -27,9 +27,9 @@ import java.util.stream.Stream;
  * an {@link ImageException} that names the image if it is damaged.
  *
  * <p>An image is always upright, and keeps 16 bits per sample if its file has them. One with transparent
- * pixels or several pages counts as damaged, unless its steps begin with {@link ImageStep.Flatten} or {@link ImageStep.FirstPage}. An image that a method derives from
- * another is encoded without loss. Images are equal if their names and bytes are equal. The array is shared rather than
- * copied, so do not modify it.
+ * pixels or several pages counts as damaged, unless its steps begin with {@link ImageStep.Flatten} or
+ * {@link ImageStep.FirstPage}. An image that a method derives from another is encoded without loss. Images are equal if
+ * their names and bytes are equal. The array is shared rather than copied, so do not modify it.
  *
  * <pre>{@code
  * Images images = Images.in(akkord);

@@ -118,9 +118,9 @@ public final class LargeImages {
         return Recorded.value("the header of the image " + path, () -> {
             UprightFile source = UprightFile.of(path, Layers.of(choices));
             if (refusesDepth && source.stored().losesBits()) {
-                throw new ImageException(
-                        "the image " + FileNames.bare(path)
-                                + " has more than 8 bits per sample; keep them with LargeImages.openFullDepth, or give ImageStep.EightBits to open");
+                throw new ImageException("the image " + FileNames.bare(path)
+                        + " has more than 8 bits per sample;"
+                        + " keep them with LargeImages.openFullDepth, or give ImageStep.EightBits to open");
             }
             return source;
         });

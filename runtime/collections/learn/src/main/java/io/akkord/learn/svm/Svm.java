@@ -166,9 +166,9 @@ public record Svm(
                 ? Task.literal(solver)
                 : Task.combine(Solver::scaledTo, Task.literal(solver), Moments.ofAll(data));
         if (isTooLargeForOneTask(data) && !allowsCascade && shardRows.isEmpty()) {
-            throw new LearnException(
-                    data.count() + " rows of " + (data.bytes() >> 20)
-                            + " MiB are too much for an exact SVM; use a sample, LinearSvm or Boosting, or call withCascade to approximate the optimum");
+            throw new LearnException(data.count() + " rows of " + (data.bytes() >> 20)
+                    + " MiB are too much for an exact SVM;"
+                    + " use a sample, LinearSvm or Boosting, or call withCascade to approximate the optimum");
         }
         return model(data, cascade(scaled, data), () -> margins(scaled, data));
     }

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * earlier trees, or one tree per class if there are more than two classes.
  *
  * <p>Rows may be sparse and have sample weights and missing values. String features are treated as categories. Every
- * tree uses all rows, whose binned form must fit into a worker's memory unless you call {@link #withShardBytes}. Training is checkpointed after each group
- * of rounds. Workers need OpenMP, but prediction needs no native library.
+ * tree uses all rows, whose binned form must fit into a worker's memory unless you call {@link #withShardBytes}.
+ * Training is checkpointed after each group of rounds. Workers need OpenMP, but prediction needs no native library.
  *
  * <pre>{@code
  * Dataset data = Datasets.in(akkord).of(Tables.in(akkord).csv("wine.csv")).classes("cultivar");

@@ -21,8 +21,8 @@ import java.util.Optional;
  * choosing from a random subset of the features at each split.
  *
  * <p>Rows may be sparse and have sample weights and missing values. String features are one-hot encoded automatically.
- * Every tree samples from all rows, which must fit into a worker's memory unless you call {@link #withShardBytes}. Each task grows 10 to 25 trees and
- * checkpoints them.
+ * Every tree samples from all rows, which must fit into a worker's memory unless you call {@link #withShardBytes}. Each
+ * task grows 10 to 25 trees and checkpoints them.
  *
  * <pre>{@code
  * Dataset data = Datasets.in(akkord).of(Tables.in(akkord).csv("wine.csv")).classes("cultivar");

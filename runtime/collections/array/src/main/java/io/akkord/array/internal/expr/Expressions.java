@@ -129,7 +129,8 @@ public final class Expressions {
         if (condition.dtype() != DType.BOOLEAN) {
             throw new IllegalArgumentException(
                     "where is called on the condition, which must be boolean, but has type " + condition.dtype()
-                            + "; write condition.where(then, otherwise), such as x.greater(0).where(x, 0), or convert it with astype(DType.BOOLEAN)");
+                            + ";"
+                            + " write condition.where(then, otherwise), such as x.greater(0).where(x, 0), or convert it with astype(DType.BOOLEAN)");
         }
         DType type = DType.promote(a.dtype(), b.dtype());
         Broadcasting.Aligned aligned = Broadcasting.align(List.of(condition, a, b));

@@ -26,7 +26,7 @@ public record Brackets(double[] percents, double[] bounds, boolean[] isKept) {
 
     public static Brackets of(Wanted wanted, Block summary) {
         double[] percents = wanted.percents;
-        if (Double.isNaN(Quantiles.atRanks(summary, wanted.count)[0])) {
+        if (Double.isNaN(Quantiles.atRanks(summary, (double) wanted.count)[0])) {
             return new Brackets(percents, new double[0], new boolean[1]);
         }
         double[] places = DoubleStream.of(percents)

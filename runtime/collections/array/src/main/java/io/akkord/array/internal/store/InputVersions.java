@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Refuses to repeat or resume a named graph that has read array files that have changed since. The tasks name only the files, so a small graph
- * beside the named one notes their versions.
+ * Refuses to repeat or resume a named graph that has read array files that have changed since. The tasks name only the
+ * files, so a small graph beside the named one notes their versions.
  */
 public final class InputVersions {
 

@@ -69,8 +69,8 @@ public record Layers(boolean takesFirstPage, Optional<Integer> background, boole
         for (int channel = 0; channel < colours.channels(); channel++) {
             int at = pixel * colours.channels() + channel;
             double level = colours.channels() == 1
-                    ? 0.299 * (rgb >> 16) + 0.587 * (rgb >> 8 & 0xff) + 0.114 * (rgb & 0xff)
-                    : rgb >> (16 - 8 * channel) & 0xff;
+                    ? 0.299 * (rgb >> 16) + 0.587 * ((rgb >> 8) & 0xff) + 0.114 * (rgb & 0xff)
+                    : (rgb >> (16 - 8 * channel)) & 0xff;
             Depth.set(colours, at, (int)
                     Math.round(share * colours.value(at) + (1 - share) * level * Depth.level(colours)));
         }

@@ -69,7 +69,7 @@ final class Opacity {
     private static int ofColour(byte[] clear, int[] pixel) {
         for (int band = 0; band < pixel.length; band++) {
             if (clear.length < 2 * pixel.length
-                    || pixel[band] != ((clear[2 * band] & 0xff) << 8 | clear[2 * band + 1] & 0xff)) {
+                    || pixel[band] != ((clear[2 * band] & 0xff) << 8 | (clear[2 * band + 1] & 0xff))) {
                 return OPAQUE;
             }
         }

@@ -90,8 +90,8 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
     }
 
     private static LearnException rounded(Feature feature) {
-        return new LearnException(
-                "\"" + feature.name()
-                        + "\" has numbers of 16 or more digits that a dataset cannot keep apart as categories; cast the column to VARCHAR");
+        return new LearnException("\"" + feature.name()
+                + "\" has numbers of 16 or more digits that a dataset cannot keep apart as categories;"
+                + " cast the column to VARCHAR");
     }
 }

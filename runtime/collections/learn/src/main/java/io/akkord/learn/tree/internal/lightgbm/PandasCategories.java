@@ -52,7 +52,8 @@ public final class PandasCategories {
                 .ifPresent(i -> {
                     throw new LearnException(
                             "\"" + columns.get(i)
-                                    + "\" has the empty string as a category, which cannot be told from NULL here; rename that category in your data and in the line pandas_categorical of the model's file");
+                                    + "\" has the empty string as a category, which cannot be told from NULL here;"
+                                    + " rename that category in your data and in the line pandas_categorical of the model's file");
                 });
         Layout raw = Layout.of(
                 coded.numbers().stream().filter(name -> !texts.contains(name)).toList(), texts);

@@ -78,7 +78,8 @@ final class PandasColumns {
                 throw new LearnException(
                         "the LightGBM text has pandas categories that belong to feature " + features.get(i)
                                 + ", counted from 0, or to feature " + (from + other)
-                                + " if that was an ordered category; delete the line pandas_categorical from the file, and give all categories as their codes");
+                                + " if that was an ordered category;"
+                                + " delete the line pandas_categorical from the file, and give all categories as their codes");
             }
         }
     }
