@@ -1,6 +1,7 @@
 package io.akkord.image;
 
 import io.akkord.api.internal.os.LocalPath;
+import io.akkord.array.internal.store.InputVersions;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -35,9 +37,7 @@ final class ImagePaths {
         /** Takes the supported images of the directory itself. */
         DIRECTORY,
         /** Takes the supported images at any depth, unless they are hidden. */
-        TREE,
-        /** Also takes photos in a format that cannot be decoded, so that each of them gets an error. */
-        TREE_WITH_UNSUPPORTED
+        TREE
     }
 
     /**
@@ -46,7 +46,7 @@ final class ImagePaths {
      * @param images in the order of their absolute names
      * @param leftOut the other files, and the directories that were not entered, whose names end in a slash
      */
-    record Found<T>(List<T> images, List<String> leftOut) {}
+    record Found<T>(List<T> images, List<String> leftOut, Optional<String> version) {}
 
     private final String text;
     private final Scope scope;
@@ -61,7 +61,13 @@ final class ImagePaths {
 
     /** In a glob, {@code **}{@code /} stands for any number of directories, or none. */
     static Found<String> names(String given, Scope scope) {
-        return new ImagePaths(given, scope).find(name -> name);
+        ImagePaths search = new ImagePaths(given, scope);
+        Found<String> found = search.find(name -> name);
+        return new Found<>(
+                found.images,
+                found.leftOut,
+                Optional.of(InputVersions.digest(
+                        found.images.stream().map(search::versionOf).toList())));
     }
 
     static Found<StoredFile> files(String given, Scope scope) {
@@ -74,7 +80,8 @@ final class ImagePaths {
             List<String> images = Storage.isUrl(text) ? ofUrl() : ofPath();
             return new Found<>(
                     images.stream().map(form).toList(),
-                    leftOut.stream().sorted().toList());
+                    leftOut.stream().sorted().toList(),
+                    Optional.empty());
         } catch (IOException | UncheckedIOException e) {
             throw new ImageException("the images " + FileNames.bare(text) + " cannot be listed: " + e.getMessage(), e);
         }
@@ -86,6 +93,16 @@ final class ImagePaths {
             return known != null ? known : storage.stat(name);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private String versionOf(String name) {
+        try {
+            StoredFile file = stat(name);
+            return FileNames.bare(name) + " " + file.size() + " " + file.version();
+        } catch (UncheckedIOException unreadable) {
+            // The task that reads the file reports it.
+            return FileNames.bare(name);
         }
     }
 
@@ -227,8 +244,9 @@ final class ImagePaths {
                 : List.of(glob.replace("/**/", "{/,/**/}"));
     }
 
-    private boolean isTaken(String file) {
-        return isImage(file) || (scope == Scope.TREE_WITH_UNSUPPORTED && LeftOut.isHeif(file) && !isOfMacOs(file));
+    /** Also takes photos in a format that cannot be decoded, so that each of them gets an error. */
+    private static boolean isTaken(String file) {
+        return isImage(file) || (LeftOut.isHeif(file) && !isOfMacOs(file));
     }
 
     static boolean isImage(String file) {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import javax.imageio.IIOImage;
@@ -150,7 +151,7 @@ record TiffParts(String file, int width, int height, int channels) {
 
     /** Whether the file has these tiles: an earlier try may have come that far, and only its report was lost. */
     private boolean isJoined(List<Integer> written) {
-        TileFile whole = new TileFile(file, width, height, channels);
+        TileFile whole = new TileFile(file, width, height, channels, Optional.empty(), Optional.empty());
         try {
             for (int number = 0; number < written.size(); number++) {
                 Block tile = whole.apply(region(number));

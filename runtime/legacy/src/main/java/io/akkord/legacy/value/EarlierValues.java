@@ -15,22 +15,23 @@ import org.jspecify.annotations.Nullable;
 /** The service through which the codec reads and hashes the values of earlier releases. */
 public final class EarlierValues implements OldValues {
 
-    /** These saves replaced existing data, which today's refuse unless they are told to, or could write without staging. */
-    private static final Map<String, String> REPLACING = Map.of(
-            "io.akkord.array.store.Stack#writePart",
-            "writeReplacement",
-            "io.akkord.array.store.StagedZarr#begin",
-            "beginReplacement",
-            "io.akkord.array.store.StagedZarr#write",
-            "writeStaged",
-            "io.akkord.image.ImageTasks#saveFile",
-            "replaceFile",
-            "io.akkord.image.ImageTasks#saveRaster",
-            "replaceRaster",
-            "io.akkord.image.TiffParts#write",
-            "writeReplacement",
-            "io.akkord.image.TiffParts#join",
-            "joinReplacement");
+    /**
+     * These saves replaced existing data, which today's refuse unless they are told to, or could write without staging. The
+     * operations of learning accepted unknown categories, transparency and further pages.
+     */
+    private static final Map<String, String> STORED_MEANINGS = Map.ofEntries(
+            Map.entry("io.akkord.array.store.Stack#writePart", "writeReplacement"),
+            Map.entry("io.akkord.array.store.StagedZarr#begin", "beginReplacement"),
+            Map.entry("io.akkord.array.store.StagedZarr#write", "writeStaged"),
+            Map.entry("io.akkord.image.ImageTasks#saveFile", "replaceFile"),
+            Map.entry("io.akkord.image.ImageTasks#saveRaster", "replaceRaster"),
+            Map.entry("io.akkord.image.TiffParts#write", "writeReplacement"),
+            Map.entry("io.akkord.image.TiffParts#join", "joinReplacement"),
+            Map.entry("io.akkord.learn.convert.ImageFiles#pixelsOf", "pixelsOfAny"),
+            Map.entry("io.akkord.learn.convert.ImageFiles#embeddingsOf", "embeddingsOfAny"),
+            Map.entry("io.akkord.learn.convert.ImagePredictions#ofFiles", "ofAnyFiles"),
+            Map.entry("io.akkord.learn.prepare.fitted.Indicators#of", "ofAny"),
+            Map.entry("io.akkord.learn.prepare.fitted.CategoryCodes#of", "ofAny"));
 
     @Override
     public Optional<Object> read(String className, int shape, Supplier<@Nullable Object> next, Records records) {
@@ -92,6 +93,7 @@ public final class EarlierValues implements OldValues {
     private static RecordChange changeOf(String className) {
         Map<String, RecordChange> changes = switch (className.split("\\.")[2]) {
             case "api" -> ApiRecords.CHANGES;
+            case "array" -> ArrayRecords.CHANGES;
             case "bag" -> BagRecords.CHANGES;
             case "image" -> ImageRecords.CHANGES;
             case "learn" -> LearnRecords.CHANGES;
@@ -104,7 +106,7 @@ public final class EarlierValues implements OldValues {
 
     @Override
     public OperationSpec withStoredMeaning(OperationSpec operation) {
-        String method = REPLACING.get(operation.className() + "#" + operation.methodName());
+        String method = STORED_MEANINGS.get(operation.className() + "#" + operation.methodName());
         return method == null ? operation : operation.withMethodName(method);
     }
 
@@ -116,6 +118,7 @@ public final class EarlierValues implements OldValues {
                 .orElse("")) {
             case "io.akkord.table.source.ConfiguredSource" -> TableCalls.asListed(task);
             case "io.akkord.table.source.sql.FileReferences" -> TableCalls.asResolved(task);
+            case "io.akkord.learn.tree.internal.rows.Footprint" -> LearnRecords.asSharding(task);
             default -> task;
         };
     }

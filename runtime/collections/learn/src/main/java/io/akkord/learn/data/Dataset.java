@@ -363,10 +363,17 @@ public record Dataset(
     @WorkerCallable
     Examples transformedSparsely(Examples examples) {
         Rows rows = examples.rows();
+        boolean isPart = isPart();
         for (Transform transform : transforms) {
-            rows = transform.applySparse(rows);
+            rows = (isPart ? transform.allowingUnknownCategories() : transform).applySparse(rows);
         }
         return examples.with(rows);
+    }
+
+    /** Returns whether the rows may come from a split, whose other side lacks some rare categories. */
+    boolean isPart() {
+        return splitKey.isPresent()
+                || partitions.stream().anyMatch(partition -> !partition.cuts().isEmpty());
     }
 
     /**

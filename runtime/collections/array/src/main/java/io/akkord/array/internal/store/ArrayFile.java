@@ -3,6 +3,7 @@ package io.akkord.array.internal.store;
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.array.internal.commit.ArrayFolder;
 import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.ReadAhead;
 import io.akkord.storage.internal.store.Guard;
 import io.akkord.storage.internal.store.Location;
@@ -61,6 +62,16 @@ public record ArrayFile(String url) {
     /** Whether it is a file. */
     public boolean exists() throws IOException {
         return Storage.guarded().find(located()).isPresent();
+    }
+
+    /** Returns a text that changes with the file. */
+    String version() {
+        try {
+            StoredFile file = Storage.guarded().stat(located());
+            return file.size() + " " + file.version();
+        } catch (IOException e) {
+            throw failed("read", e);
+        }
     }
 
     /** A local file stays open, so that a range is one call of the system. */

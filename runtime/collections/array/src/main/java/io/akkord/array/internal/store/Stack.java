@@ -10,6 +10,7 @@ import io.akkord.storage.internal.store.Location;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -29,6 +30,15 @@ public final class Stack {
     /** Whether a directory has the first file of a stack, which is written last. */
     public static boolean exists(ArrayFile directory) throws IOException {
         return file(directory, 0).exists();
+    }
+
+    /** Whether a directory has the given number of files of a stack. */
+    public static boolean isComplete(ArrayFile directory, int files) throws IOException {
+        return exists(directory)
+                && Set.copyOf(directory.names())
+                        .containsAll(IntStream.range(0, files)
+                                .mapToObj(number -> number + ".npy")
+                                .toList());
     }
 
     private static ArrayFile file(ArrayFile directory, int number) {

@@ -2,9 +2,11 @@ package io.akkord.array.internal.store;
 
 import io.akkord.array.Block;
 import io.akkord.array.internal.kernel.Rearrangement;
+import io.akkord.storage.Storage;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Operations that read and write parts of Zarr arrays. */
 public final class Zarr {
@@ -43,6 +45,22 @@ public final class Zarr {
     /** Whether a directory has the metadata of an array. */
     public static boolean exists(ArrayFile directory) throws IOException {
         return directory.resolve(SECOND).exists() || directory.resolve(THIRD).exists();
+    }
+
+    /** Whether a directory has an array with a file for each chunk, as Akkord writes it. */
+    public static boolean isComplete(ArrayFile directory) throws IOException {
+        if (!exists(directory)) {
+            return false;
+        }
+        ZarrArray array = ZarrArray.open(directory);
+        long chunks = IntStream.range(0, array.shape().length)
+                .mapToLong(
+                        axis -> Math.ceilDiv(array.shape()[axis], array.grid().chunk()[axis]))
+                .reduce(1, Math::multiplyExact);
+        return Storage.guarded().files(directory.located(), Integer.MAX_VALUE).stream()
+                        .filter(file -> file.name().matches("c|[0-9][0-9.]*"))
+                        .count()
+                >= chunks;
     }
 
     public static byte[] bytesOf(Chunk chunk, Block block) {

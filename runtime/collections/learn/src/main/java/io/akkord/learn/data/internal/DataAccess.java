@@ -37,9 +37,7 @@ public interface DataAccess {
 
     Optional<SplitKey> splitKey(Dataset dataset);
 
-    Examples transformed(Dataset dataset, Examples examples);
-
-    Examples transformedSparsely(Dataset dataset, Examples examples);
+    boolean isPart(Dataset dataset);
 
     void markAsAboutOneRow(LearnException refusal);
 

@@ -5,6 +5,7 @@ import io.akkord.learn.internal.fitting.Require;
 import io.akkord.learn.prepare.internal.fitted.Moments;
 import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import libsvm.svm_parameter;
 
 /**
@@ -59,7 +60,10 @@ public record Solver(Kernel kernel, int degree, OptionalDouble gamma, double off
     /** For workers. */
     public Solver scaledTo(Moments features) {
         double mean = DoubleStream.of(features.means()).average().orElseThrow();
-        double spread = DoubleStream.of(features.squares()).sum() / features.weights()[0]
+        double spread = IntStream.range(0, features.means().length)
+                                .mapToDouble(features::variation)
+                                .sum()
+                        / features.weights()[0]
                 + DoubleStream.of(features.means())
                         .map(own -> (own - mean) * (own - mean))
                         .sum();
