@@ -214,12 +214,7 @@ public final class Storage {
      * expanded.
      */
     public Optional<StoredFile> find(String url) throws IOException {
-        Location spelled = Location.of(url);
-        Entry found = spelled.hasEmptyName() ? statAsSpelled(spelled).orElse(null) : null;
-        if (found == null) {
-            Location location = withSingleSlashes(spelled);
-            found = store(location).stat(location).orElse(null);
-        }
+        Entry found = DoubleSlashes.find(Location.of(url), this::entry).orElse(null);
         return found == null || found.isFolder() ? Optional.empty() : Optional.of(StoredFile.of(found));
     }
 
@@ -359,19 +354,14 @@ public final class Storage {
 
     Location locate(String url) throws IOException {
         Location spelled = Location.of(url);
-        return spelled.hasEmptyName() && statAsSpelled(spelled).isPresent() ? spelled : withSingleSlashes(spelled);
-    }
-
-    private Optional<Entry> statAsSpelled(Location spelled) throws IOException {
-        return DoubleSlashes.search(() -> store(guard.check(spelled)).stat(spelled), Optional.empty());
-    }
-
-    private Location withSingleSlashes(Location spelled) throws IOException {
-        if (!spelled.hasEmptyName()) {
-            return guard.check(spelled);
+        if (spelled.hasEmptyName()) {
+            DoubleSlashes.find(spelled, this::entry);
         }
-        DoubleSlashes.warnOnce(spelled);
-        return guard.check(spelled.withSingleSlashes());
+        return guard.check(spelled);
+    }
+
+    private Optional<Entry> entry(Location location) throws IOException {
+        return store(guard.check(location)).stat(location);
     }
 
     private Location locate(StoredFile file) throws IOException {

@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -174,11 +175,20 @@ class BucketRequestsTest {
     }
 
     @Test
-    void aSlashTooManyStillFindsTheFileWithAWarning() throws IOException {
-        storage.write(BUCKET + "/out//b.csv", StoreContract.of("b"));
-        Listing listing = Listing.of(storage, BUCKET + "/out//b.csv");
-        assertThat(listing.files()).containsExactly(storage.stat(BUCKET + "/out/b.csv"));
-        assertThat(listing.warnings()).singleElement().asString().contains("single slashes");
+    void aSlashTooManyNeverReachesAnotherKey() throws IOException {
+        put("out/b.csv");
+        String url = BUCKET + "/out//b.csv";
+        for (ThrowingCallable call : List.<ThrowingCallable>of(
+                () -> storage.list(url),
+                () -> storage.list(BUCKET + "/out//*.csv"),
+                () -> storage.find(url),
+                () -> storage.delete(url),
+                () -> storage.write(url, StoreContract.of("b")),
+                () -> storage.write(BUCKET + "/out//c.csv", StoreContract.of("c")))) {
+            assertThatThrownBy(call).hasMessageContaining("two slashes in a row");
+        }
+        assertThat(storage.find(BUCKET + "/out//c.csv")).isEmpty();
+        assertThat(contents("out")).containsExactly("out/b.csv");
     }
 
     @Test

@@ -1,44 +1,53 @@
 package io.akkord.storage.internal;
 
-import io.akkord.storage.Storage;
 import io.akkord.storage.internal.store.Location;
-import io.akkord.storage.internal.store.Retries;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.nio.file.FileSystemException;
+import java.util.Optional;
 
 /**
- * In a bucket and on the web, {@code a//b} and {@code a/b} are different names. A URL means what it spells if that exists.
- * Otherwise it was most likely joined from a folder that ends with a slash, and means the name with single slashes.
+ * In a bucket and on the web, {@code a//b} and {@code a/b} are different names, and a URL means what it spells. If only the other name
+ * exists, the URL was most likely joined from a folder that ends with a slash, so it is refused instead of counting as absent.
  */
 public final class DoubleSlashes {
-    private static final int MOST_REMEMBERED = 1_000;
-    private static final Set<Location> WARNED = ConcurrentHashMap.newKeySet();
+
+    /** Looks for what a name stands for. */
+    public interface Search<T> {
+        Optional<T> at(Location location) throws IOException;
+    }
 
     private DoubleSlashes() {}
 
-    /** Runs a search for the name as it is spelled. That name may lie outside of the rights that cover the other. */
-    public static <T> T search(Retries.Call<T> search, T nothing) throws IOException {
+    /** Returns the result of a search for the name as it is spelled. It throws if only the name with single slashes is found. */
+    public static <T> Optional<T> find(Location spelled, Search<T> search) throws IOException {
+        Optional<T> found;
         try {
-            return search.call();
+            found = search.at(spelled);
+        } catch (AccessDeniedException denied) {
+            // Rights may cover only the other name.
+            requireAbsent(spelled, search);
+            throw denied;
+        }
+        if (found.isEmpty()) {
+            requireAbsent(spelled, search);
+        }
+        return found;
+    }
+
+    private static void requireAbsent(Location spelled, Search<?> search) throws IOException {
+        try {
+            if (!spelled.hasEmptyName()
+                    || search.at(spelled.withSingleSlashes()).isEmpty()) {
+                return;
+            }
         } catch (AccessDeniedException e) {
-            return nothing;
+            return;
         }
-    }
-
-    /** Logs the warning, but only once for all that lies below the same two slashes. */
-    public static void warnOnce(Location spelled) {
-        if (WARNED.size() >= MOST_REMEMBERED) {
-            WARNED.clear();
-        }
-        if (WARNED.add(spelled.withPath(spelled.path().split("//", 2)[0]))) {
-            System.getLogger(Storage.class.getName()).log(System.Logger.Level.WARNING, warning(spelled));
-        }
-    }
-
-    static String warning(Location spelled) {
-        return spelled + " was not found or may not be read, so it is taken for " + spelled.withSingleSlashes()
-                + "; write single slashes if you mean that";
+        throw new FileSystemException(
+                spelled.toString(),
+                null,
+                "has two slashes in a row, and was not found or may not be read; write " + spelled.withSingleSlashes()
+                        + " if you mean that");
     }
 }

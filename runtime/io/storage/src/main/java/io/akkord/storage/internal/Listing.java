@@ -64,7 +64,8 @@ public record Listing(List<StoredFile> files, List<String> warnings) {
         Manifests before = Manifests.NONE;
         for (int walks = 0; walks < MOST_WALKS; walks++) {
             Walk walk = new Walk(store, guard);
-            List<String> warnings = addAlternatives(walk, guard, pattern);
+            addAlternatives(walk, guard, pattern);
+            List<String> warnings = new ArrayList<>();
             Manifests after = Manifests.after(walk, store);
             if (after.equals(before) || after.agreeWith(walk)) {
                 if (needsAllParts) {
@@ -104,23 +105,16 @@ public record Listing(List<StoredFile> files, List<String> warnings) {
                 "is being rewritten faster than it can be listed; wait for its writers, or use a Delta Lake table");
     }
 
-    /** Walks all that the braces of a pattern stand for, and returns the warnings. */
-    private static List<String> addAlternatives(Walk walk, Guard guard, Location pattern) throws IOException {
+    /** Walks all that the braces of a pattern stand for. */
+    private static void addAlternatives(Walk walk, Guard guard, Location pattern) throws IOException {
         Set<Location> alternatives = Glob.alternatives(pattern);
         if (guard.allows(pattern)) {
             // Braces may be part of a name.
             alternatives.add(pattern);
         }
-        List<String> warnings = new ArrayList<>();
         for (Location alternative : alternatives) {
-            if (!alternative.hasEmptyName()) {
-                walk.add(alternative);
-            } else if (!DoubleSlashes.search(() -> walk.add(alternative), false)
-                    && walk.add(alternative.withSingleSlashes())) {
-                warnings.add(DoubleSlashes.warning(alternative));
-            }
+            DoubleSlashes.find(alternative, location -> walk.add(location) ? Optional.of(location) : Optional.empty());
         }
-        return warnings;
     }
 
     private static List<StoredFile> stored(List<Entry> entries) throws IOException {

@@ -8,6 +8,7 @@ import io.akkord.storage.internal.store.Guard;
 import io.akkord.storage.internal.store.LocalStore;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.storage.internal.store.Store;
+import io.akkord.storage.internal.store.Variables;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -53,7 +54,7 @@ public final class TableFormats {
     private static final Pattern SUBFOLDER_OF_TABLE =
             Pattern.compile("(?s).*=.*|[\\d-]+|\\p{Alnum}{2}|data|metadata|[_.].*");
 
-    private static final System.Logger LOG = System.getLogger(TableFormats.class.getName());
+    private static final String TRUSTS_PARTITIONS = "AKKORD_STORAGE_TRUST_PARTITIONS";
 
     private static final int MOST_REMEMBERED = 1_000;
 
@@ -218,7 +219,7 @@ public final class TableFormats {
     /**
      * Examines a file that a pattern has matched, after {@link #requireReadable} has found no table around it. The data files
      * of Iceberg and Hudi are refused by their names. Those of Delta Lake are named like Spark's ordinary output, so a partition whose table
-     * may not be looked at gets only a warning.
+     * may not be looked at is refused too, unless the process trusts such partitions.
      */
     void checkMatchedFile(Location file) throws IOException {
         if (ICEBERG_DATA_FILE.matcher(file.name()).matches()) {
@@ -233,12 +234,15 @@ public final class TableFormats {
         while (table.name().contains("=")) {
             table = table.parent();
         }
-        if (file.name().endsWith(".parquet") && hidden.remove(table.resolve(DELTA_LOG))) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Akkord may not look at " + table + ", so it cannot tell whether " + file.parent()
-                            + " is a partition of a Delta Lake table. If it is, the result includes deleted rows."
-                            + " Allow reading the whole table to have this checked.");
+        if (file.name().endsWith(".parquet")
+                && hidden.contains(table.resolve(DELTA_LOG))
+                && !Variables.OF_PROCESS.first(TRUSTS_PARTITIONS).equals(Optional.of("true"))) {
+            throw new FileSystemException(
+                    file.parent().toString(),
+                    null,
+                    "may be a partition of a Delta Lake table, whose files include deleted rows, and " + table
+                            + " may not be looked at. Allow reading that directory, or set " + TRUSTS_PARTITIONS
+                            + "=true if it is no such table");
         }
     }
 

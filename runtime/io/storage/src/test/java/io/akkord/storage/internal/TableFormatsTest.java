@@ -9,9 +9,7 @@ import io.akkord.storage.internal.testkit.MockS3;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -155,23 +153,23 @@ class TableFormatsTest {
     }
 
     @Test
-    void aPartitionWhoseTableMayNotBeLookedAtIsReadWithOneWarning() throws IOException {
+    void aPartitionWhoseTableMayNotBeLookedAtIsRefusedUnlessItIsTrusted() throws IOException {
         create("lake/delta/year=2026/month=2/c.parquet");
         create("sales/year=2026/a.parquet");
         String partition = at("lake/delta/year=2026");
-        List<String> warnings = new ArrayList<>();
-        Logger log = Logger.getLogger(TableFormats.class.getName());
-        log.setFilter(record -> !warnings.add(record.getMessage()));
+        String variable = "AKKORD_STORAGE_TRUST_PARTITIONS";
+
+        assertThat(listInBucket("sales/year=2026", at("sales"))).hasSize(1);
+        assertThatThrownBy(() -> listInBucket("lake/delta/year=2026", partition))
+                .hasMessageContainingAll("Delta Lake", variable);
+        assertThatThrownBy(() -> Storage.allowing(List.of(partition)).list(partition))
+                .hasMessageContaining(variable);
+        System.setProperty(variable, "true");
         try {
-            assertThat(listInBucket("sales/year=2026", at("sales"))).hasSize(1);
-            assertThat(warnings).isEmpty();
-            assertThat(listInBucket("lake/delta/year=2026", partition)).hasSize(2);
             assertThat(Storage.allowing(List.of(partition)).list(partition)).hasSize(2);
         } finally {
-            log.setFilter(null);
+            System.clearProperty(variable);
         }
-
-        assertThat(warnings).hasSize(2).allMatch(warning -> warning.contains("Delta Lake"));
     }
 
     @ParameterizedTest

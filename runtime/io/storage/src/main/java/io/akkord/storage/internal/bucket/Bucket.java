@@ -296,7 +296,7 @@ final class Bucket {
                     location.toString(),
                     null,
                     "has two slashes in a row. Such a key cannot be written or deleted, and it can be read only from S3"
-                            + " without a proxy; rename it");
+                            + " without a proxy; write single slashes, or rename it");
         }
         return location.path();
     }
