@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.CronFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -28,11 +29,15 @@ import java.util.Optional;
  * {@code @yearly} and {@code @annually} are also accepted.
  *
  * <p>As in Spring, the day can be {@code L} (the last day), {@code L-3}, {@code LW} or {@code 15W} (the nearest Monday
- * to Friday in the month). The weekday can be {@code MON#1} (the first Monday) or {@code FRIL} (the last Friday). If
- * both a day and a weekday are specified, a date has to match only one of them.
+ * to Friday in the month). The weekday can be {@code MON#1} (the first Monday) or {@code FRIL} (the last Friday).
  *
- * <p>When daylight saving time changes, a skipped time is due at the transition, and a repeated time is due once. An
- * expression that matches every hour follows the hours that actually elapse.
+ * <p>If both a day and a weekday are specified, write {@code &SAT} if a date must match both, as in Spring, or
+ * {@code |SAT} if one is enough. Five fields mean the latter by default, as in a crontab. An expression that Spring
+ * and a crontab read differently is rejected.
+ *
+ * <p>When daylight saving time changes, a skipped time is due at the transition. A repeated time is due once if the
+ * minute and the hour are plain numbers, or if the expression ends with the word {@code once}, and otherwise twice. An
+ * expression that matches every hour always follows the hours that actually elapse.
  *
  * <p>By default, runs may overlap, and only the latest of several missed runs starts. Every run that is dropped is
  * logged, and counted in the status of the schedule. Instances are immutable.
@@ -104,7 +109,7 @@ public record Schedule(String cron, ZoneId zone, Optional<Overlap> overlap, Opti
      * }</pre>
      *
      * @param cron five fields (minute, hour, day, month and weekday), six fields that start with the second, or a macro
-     * @throws IllegalArgumentException if the expression is invalid or never matches
+     * @throws IllegalArgumentException if the expression is invalid, has two meanings or never matches
      * @see #in
      */
     public static Schedule every(String cron) {
@@ -195,7 +200,10 @@ public record Schedule(String cron, ZoneId zone, Optional<Overlap> overlap, Opti
         ZoneOffset offset = rules.getOffset(from);
         LocalDateTime local = LocalDateTime.ofInstant(from, offset);
         ZoneOffsetTransition change = fields.hasEveryHour() ? null : rules.previousTransition(from.plusSeconds(1));
-        if (change != null && (from.equals(change.getInstant()) || local.isBefore(change.getDateTimeBefore()))) {
+        if (change != null
+                && (change.isGap()
+                        ? from.equals(change.getInstant())
+                        : !fields.isPeriodic() && local.isBefore(change.getDateTimeBefore()))) {
             local = change.getDateTimeBefore();
         }
         Instant found = fields.first(local).toInstant(offset);

@@ -3,11 +3,13 @@ package io.akkord.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.internal.StoredCron;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +31,9 @@ class ScheduleTimesTest {
             30 2 * * *        | Europe/Berlin | 2027-03-27T12:00:00Z | 2027-03-28T01:00:00Z
             30 2 * * *        | Europe/Berlin | 2027-03-28T01:00:00Z | 2027-03-29T00:30:00Z
             30 2 * * *        | Europe/Berlin | 2027-10-31T00:30:00Z | 2027-11-01T01:30:00Z
+            */15 0-5 * * *    | Europe/Berlin | 2027-10-31T00:45:00Z | 2027-10-31T01:00:00Z
+            0 0-5 * * * once  | Europe/Berlin | 2027-10-31T00:00:00Z | 2027-10-31T02:00:00Z
+            0 9 * * */2       | Z             | 2027-01-03T10:00:00Z | 2027-01-05T09:00:00Z
             30 * * * *        | Europe/Berlin | 2027-10-31T00:30:00Z | 2027-10-31T01:30:00Z
             """)
     void theNextTimeIsThatOfACrontab(String cron, ZoneId zone, Instant after, Instant next) {
@@ -77,6 +82,9 @@ class ScheduleTimesTest {
             0 0 L-29 2 * | there is no such day
             @reboot      | one of @annually
             0 0 * * 1,   | its weekday has ""
+            0 0 8 1-7 * SAT | write &SAT for both
+            0 8 */2 * SAT   | write &SAT for both
+            0 0 9 * * */2   | list the days
             0 0 30 2 *   | there is no such day
             """)
     void whatIsNoScheduleIsRefusedByItsField(String cron, String message) {
@@ -102,5 +110,41 @@ class ScheduleTimesTest {
     void daysThatDependOnTheMonthStayInIt(String cron, String after, String due) {
         assertThat(Schedule.every(cron).next(Instant.parse(after + "T00:00:00Z")))
                 .isEqualTo(due + "T00:00:00Z");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0 0 8 1-7 * &SAT, 12", "0 0 8 1-7 * |SAT, 124", "0 8 1-7 * &SAT, 12", "0 8 1-7 * SAT, 124"})
+    void aSignSaysWhetherBothTheDayAndTheWeekdayMustMatch(String cron, int runs) {
+        Schedule schedule = Schedule.every(cron);
+
+        assertThat(Stream.iterate(schedule.next(Instant.parse("2027-01-01T00:00:00Z")), schedule::next)
+                        .takeWhile(Instant.parse("2028-01-01T00:00:00Z")::isAfter))
+                .hasSize(runs);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            0 0 8 1-7 * SAT   ; Z             ; 0 0 8 1-7 * |SAT
+            0 8 */2 * SAT     ; Z             ; 0 8 */2 * &SAT
+            0 0 9 * * */2     ; Z             ; 0 0 9 * * 0-7/2
+            0 0 9 1 * SUN/3,1 ; Z             ; 0 0 9 1 * |0-7/3,1
+            0 0 9 * * SUN-SUN ; Z             ; 0 0 9 * * SUN
+            */15 0-5 * * *    ; Europe/Berlin ; */15 0-5 * * * once
+            */15 0-5 * * *    ; Z             ; */15 0-5 * * *
+            */15 9-17 * * *   ; Europe/Berlin ; */15 9-17 * * *
+            @daily            ; Europe/Berlin ; @daily
+            """)
+    void aStoredExpressionKeepsItsMeaningInExplicitWords(String stored, ZoneId zone, String explicit) {
+        assertThat(StoredCron.read(stored, zone))
+                .isEqualTo(Schedule.every(explicit).cron());
+        assertThat(StoredCron.read(StoredCron.write(explicit, zone), zone)).isEqualTo(explicit);
+    }
+
+    @Test
+    void aNewExpressionIsStoredWithItsOwnMeaning() {
+        ZoneId zone = ZoneId.of("Europe/Berlin");
+
+        assertThat(StoredCron.read(StoredCron.write("*/15 0-5 * * *", zone), zone))
+                .isEqualTo("*/15 0-5 * * *");
     }
 }

@@ -1,8 +1,10 @@
 package io.akkord.persistence.schema;
 
 import io.akkord.api.Schedule;
+import io.akkord.api.internal.StoredCron;
 import io.akkord.core.await.Given;
 import io.akkord.core.supervisor.event.GraphEvent;
+import java.time.ZoneId;
 
 /** Version 1 of timers, signals, results of other graphs and schedules. Never change a field here: add a version beside it. */
 final class WaitFactsV1 {
@@ -74,11 +76,16 @@ final class WaitFactsV1 {
 
     record ScheduleSet(String cron, String zone, byte[] bytes, long wallMillis) {
         static ScheduleSet of(GraphEvent.ScheduleSet e) {
-            return new ScheduleSet(e.times().cron(), e.times().zone().getId(), e.run(), e.wallMillis());
+            return new ScheduleSet(
+                    StoredCron.write(e.times().cron(), e.times().zone()),
+                    e.times().zone().getId(),
+                    e.run(),
+                    e.wallMillis());
         }
 
         GraphEvent.ScheduleSet event() {
-            return new GraphEvent.ScheduleSet(new Schedule(cron, Columns.zone(zone)), bytes, wallMillis);
+            ZoneId where = Columns.zone(zone);
+            return new GraphEvent.ScheduleSet(new Schedule(StoredCron.read(cron, where), where), bytes, wallMillis);
         }
     }
 

@@ -5,6 +5,7 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Schedule;
 import io.akkord.api.Task;
 import io.akkord.api.internal.StandingGraphs;
+import io.akkord.api.internal.StoredCron;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.graph.SegmentCodec;
@@ -207,7 +208,9 @@ public final class ScheduleState {
     public void writeTo(PackedWriter out) {
         out.oneByte(times == null ? 0 : 1);
         if (times != null) {
-            out.text(times.cron()).text(times.zone().getId()).bytes(run);
+            out.text(StoredCron.write(times.cron(), times.zone()))
+                    .text(times.zone().getId())
+                    .bytes(run);
             out.signed(lastMillis)
                     .signed(nextMillis)
                     .oneByte(submitting ? 1 : 0)
@@ -217,7 +220,9 @@ public final class ScheduleState {
 
     public void readFrom(PackedReader in) {
         if (in.oneByte() == 1) {
-            times = new Schedule(in.text(), ZoneId.of(in.text()));
+            String cron = in.text();
+            ZoneId zone = ZoneId.of(in.text());
+            times = new Schedule(StoredCron.read(cron, zone), zone);
             run = in.bytes();
             lastMillis = in.signed();
             nextMillis = in.signed();

@@ -1,4 +1,4 @@
-package io.akkord.api;
+package io.akkord.api.internal;
 
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cron expression as the values that each field allows, a bit each. It knows no zones. */
-final class CronFields {
+public final class CronFields {
+
+    /** The last word of an expression whose times run only once when the clocks repeat them. */
+    static final String ONCE = "once";
 
     /** From one 29 February on a certain weekday to the next. */
     private static final int MOST_YEARS = 40;
@@ -72,13 +75,13 @@ final class CronFields {
 
     private final List<Predicate<LocalDate>> relativeWeekdays = new ArrayList<>();
 
-    /** As in cron: where both days and weekdays are named, either is enough. */
     private final boolean eitherDay;
+    private final boolean isPeriodic;
 
     /** A supervisor asks its schedule for the next time in every decision, so the last expression is kept. */
     private static volatile @Nullable CronFields last;
 
-    static CronFields of(String text) {
+    public static CronFields of(String text) {
         CronFields known = last;
         if (known == null || !known.text.equals(text)) {
             known = new CronFields(text);
@@ -92,8 +95,13 @@ final class CronFields {
         List<String> fields =
                 new ArrayList<>(List.of(SHORT.getOrDefault(text.strip().toLowerCase(Locale.ROOT), text.strip())
                         .split("\\s+")));
+        boolean isOnce = fields.size() > 1 && fields.getLast().equalsIgnoreCase(ONCE);
+        if (isOnce) {
+            fields.removeLast();
+        }
+        boolean hasSeconds = fields.size() == 6;
         if (fields.size() == 5) {
-            fields.add(0, "0");
+            fields.addFirst("0");
         }
         if (text.strip().startsWith("@") && fields.size() == 1) {
             throw refusal("use five fields, or one of " + String.join(", ", new TreeSet<>(SHORT.keySet())));
@@ -101,6 +109,10 @@ final class CronFields {
         if (fields.size() != 6) {
             throw refusal("use five fields (minute hour day month weekday), or six with a leading field for seconds");
         }
+        String day = fields.get(Field.DAY.ordinal());
+        String joined = fields.getLast();
+        String weekday = joined.replaceFirst("^[&|]", "");
+        fields.set(Field.WEEKDAY.ordinal(), weekday);
         for (Field field : Field.values()) {
             // Each relative item is tried on each day of a search, so a repeated one is kept only once.
             for (String item :
@@ -108,8 +120,49 @@ final class CronFields {
                 allow(field, item);
             }
         }
-        this.eitherDay = Stream.of(Field.DAY, Field.WEEKDAY)
-                .noneMatch(field -> fields.get(field.ordinal()).matches("[*?].*"));
+        if (hasSeconds) {
+            Stream.of(weekday.split(","))
+                    .filter(CronFields::countsFromAnotherDayInSpring)
+                    .findFirst()
+                    .ifPresent(item -> {
+                        throw refusal("its weekday \"" + item
+                                + "\" means other days in Spring than in a crontab; list the days, as in"
+                                + " MON,WED,FRI,SUN or SUN,TUE,THU,SAT");
+                    });
+        }
+        if (joined.equals(weekday) && joinsDaysInTwoWays(day, weekday, hasSeconds)) {
+            throw refusal("schedulers differ on whether a date must match both its day and its weekday; write &"
+                    + weekday + " for both, as in Spring, or |" + weekday + " for either, as in a crontab");
+        }
+        this.eitherDay = joined.startsWith("|") || (joined.equals(weekday) && !isAny(day) && !isAny(weekday));
+        this.isPeriodic = !isOnce && isPeriodic(fields.get(Field.MINUTE.ordinal()), fields.get(Field.HOUR.ordinal()));
+    }
+
+    private static boolean isAny(String field) {
+        return field.equals("*") || field.equals("?");
+    }
+
+    /** Five fields are a crontab's, but its implementations disagree about a field that only begins with a star. */
+    static boolean joinsDaysInTwoWays(String day, String weekday, boolean hasSeconds) {
+        return !isAny(day) && !isAny(weekday) && (hasSeconds || beginsWithStar(day) || beginsWithStar(weekday));
+    }
+
+    static boolean beginsWithStar(String field) {
+        return field.startsWith("*") || field.startsWith("?");
+    }
+
+    /** Spring's week begins with Monday and has Sunday as 7, except where a range begins with it. */
+    static boolean countsFromAnotherDayInSpring(String item) {
+        return item.matches("(?i)[*?]/[2-8]|SUN/[1-6]|(SUN|0?7)-(SUN|0?7)(/[1-6])?|0?0-SUN(/[1-6])?");
+    }
+
+    static boolean isPeriodic(String minute, String hour) {
+        return !(minute + "," + hour).matches("[\\d,]+");
+    }
+
+    /** Whether it names a period, and not single times of the day, so that it goes on in an hour that the clocks repeat. */
+    public boolean isPeriodic() {
+        return isPeriodic;
     }
 
     private void allow(Field field, String item) {
@@ -202,12 +255,12 @@ final class CronFields {
         return new IllegalArgumentException("the schedule is \"" + text + "\": " + advice);
     }
 
-    boolean hasEveryHour() {
+    public boolean hasEveryHour() {
         return Long.bitCount(allowed[Field.HOUR.ordinal()]) == 24;
     }
 
     /** The first time that fits, from this one on. */
-    LocalDateTime first(LocalDateTime from) {
+    public LocalDateTime first(LocalDateTime from) {
         LocalDateTime at = from;
         while (at.getYear() <= from.getYear() + MOST_YEARS) {
             if (!fits(at.toLocalDate())) {
