@@ -40,8 +40,7 @@ public class ConversionTest extends StreamFixture {
     @ParameterizedTest(name = "paused: {0}")
     @ValueSource(booleans = {false, true})
     void everyOperatorKeepsItsStateAndNoRecordIsDoubled(boolean isPaused) {
-        StreamOptions options =
-                StreamOptions.DEFAULT.every(Duration.ofSeconds(2)).withMaxOutOfOrderness(Duration.ofMillis(90));
+        StreamOptions options = TOLERANT.every(Duration.ofSeconds(2)).withMaxOutOfOrderness(Duration.ofMillis(90));
         Feed feed = Feed.fresh();
         Pipeline former = options.pipeline(everyOperator(feed).target("", sink));
         addStretch(feed, 0);
@@ -66,8 +65,7 @@ public class ConversionTest extends StreamFixture {
     @Test
     void aRecordedBatchIsRepeatedUnderItsOwnRuleOfLateness() {
         Feed feed = Feed.of(Click.at("a", 500, 1));
-        Pipeline former =
-                StreamOptions.DEFAULT.pipeline(windowSums(clicks(feed), 1_000).target("", sink));
+        Pipeline former = TOLERANT.pipeline(windowSums(clicks(feed), 1_000).target("", sink));
         Release02.completeRound(session, "s", former);
         feed.add(0, Click.at("a", 100, 2));
         Release02.beginRound(session, "s", former);
@@ -87,11 +85,9 @@ public class ConversionTest extends StreamFixture {
     void anotherProgramIsRefusedUntilTheFormerOneHasConvertedTheStream() {
         Feed feed = Feed.of(Click.at("a", 500, 1));
         Release02.completeRound(
-                session,
-                "s",
-                StreamOptions.DEFAULT.pipeline(windowSums(clicks(feed), 1_000).target("", sink)));
+                session, "s", TOLERANT.pipeline(windowSums(clicks(feed), 1_000).target("", sink)));
 
-        assertThatThrownBy(() -> runningSums(clicks(feed)).start("s", sink))
+        assertThatThrownBy(() -> runningSums(clicks(feed)).start("s", sink, TOLERANT))
                 .hasMessageContainingAll("release 0.2", "its former program");
     }
 }

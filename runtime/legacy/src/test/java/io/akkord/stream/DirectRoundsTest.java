@@ -47,7 +47,7 @@ public class DirectRoundsTest extends StreamFixture {
         Release03.start(
                 session,
                 "old",
-                StreamOptions.DEFAULT.pipeline(clicks(feed)
+                TOLERANT.pipeline(clicks(feed)
                         .keyBy(Click::user)
                         .reduce(PanesTest.DAYS, Click::cents, PanesTest::add)
                         .target("", Kept.fresh())));
@@ -122,7 +122,7 @@ public class DirectRoundsTest extends StreamFixture {
 
     @Test
     void aRecordThatHasFailedItsSinkInRelease03CanBeSkipped() {
-        StreamOptions options = StreamOptions.DEFAULT.availableNow().skippingPoison();
+        StreamOptions options = TOLERANT.availableNow().skippingPoison();
         Target approved = Target.fresh();
         send(3);
         approved.content().rejects = cents -> cents.equals(1L);
@@ -143,9 +143,7 @@ public class DirectRoundsTest extends StreamFixture {
     void aBatchInDoubtOfRelease03IsDeliveredOnce() {
         Kept sink = Kept.fresh();
         Release03.start(
-                session,
-                "s",
-                StreamOptions.DEFAULT.pipeline(runningSums(clicks(feed)).target("", sink)));
+                session, "s", TOLERANT.pipeline(runningSums(clicks(feed)).target("", sink)));
         StreamHandle stream = streams.attach("s");
         sendEachSecond(2);
         sink.failAfterNewBatch(true);

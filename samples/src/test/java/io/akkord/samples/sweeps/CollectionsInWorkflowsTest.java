@@ -358,7 +358,7 @@ class CollectionsInWorkflowsTest {
                         .read(Folder.of(in), CollectionsInWorkflowsTest::length, CollectionsInWorkflowsTest::timeOf)
                         .start("copy", JsonFiles.in(out), StreamOptions.DEFAULT.untilEnd());
                 long written = copy.await().written();
-                copy.rewind(Instant.EPOCH);
+                copy.rewindAcceptingDuplicates(Instant.EPOCH);
                 yield copy.await().written() / written;
             }
             case DELETED_STREAM -> copyAndDelete(session, in, out) + copyAndDelete(session, in, out);

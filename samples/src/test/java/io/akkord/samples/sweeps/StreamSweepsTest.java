@@ -80,10 +80,10 @@ class StreamSweepsTest {
                                             .toList())
                                     .containsExactlyInAnyOrder(
                                             new Total(nine, "ada", 850),
-                                            new Total(nine, "bob", 400),
+                                            new Total(nine, "bob", 1399),
                                             new Total(nine.plusSeconds(60), "ada", 150));
                             assertThat(status.read()).as("records read").isEqualTo(6);
-                            assertThat(status.late()).as("late records").isEqualTo(1);
+                            assertThat(status.late()).as("late records").isZero();
                         })
                 .withMaxRuns(15));
     }
@@ -94,12 +94,7 @@ class StreamSweepsTest {
                 .keyBy(Purchase::customer)
                 .reduce(Windows.tumbling(Duration.ofMinutes(1)), Purchase::cents, Long::sum)
                 .map(window -> new Total(window.start(), window.key(), window.value()))
-                .start(
-                        "file-totals",
-                        JsonFiles.in(disk.at("out")),
-                        StreamOptions.DEFAULT
-                                .withMaxOutOfOrderness(Duration.ofSeconds(10))
-                                .untilEnd())
+                .start("file-totals", JsonFiles.in(disk.at("out")), StreamOptions.DEFAULT.untilEnd())
                 .await();
     }
 

@@ -40,4 +40,9 @@ public interface ForwardingSession extends Session, RuntimeSession {
     default long digest(Operation method, List<Object> arguments) {
         return RuntimeSession.of(inner()).digest(method, arguments);
     }
+
+    @Override
+    default long fingerprint(Operation function) {
+        return RuntimeSession.of(inner()).fingerprint(function);
+    }
 }

@@ -62,6 +62,11 @@ public interface RuntimeSession {
         throw new UnsupportedOperationException("this session does not implement callOnce");
     }
 
+    /** Returns a hash of the user's code that a function can reach, which a recompilation does not change. It is 0 if that is unknown. */
+    default long fingerprint(Operation function) {
+        return 0;
+    }
+
     /** Starts a named graph if the transaction commits. */
     default void submitInTransaction(ApplicationTransaction transaction, Task<?> task, GraphOptions options) {
         throw new UnsupportedOperationException("this session does not implement inTransaction");

@@ -27,8 +27,8 @@ import java.util.Optional;
  * {@link RecordStream#keyBy}. Instances are immutable, and their methods only define processing steps.
  *
  * <p>Operators whose results depend on the order receive each key's records in event-time order. A record waits until
- * the watermark has passed it or the input is idle, and a record that arrives behind the watermark is processed next.
- * With {@link #inArrivalOrder()}, records do not wait.
+ * the watermark has passed it or the input is idle, and one that arrives behind the watermark needs
+ * {@link StreamOptions#acceptingDisorder()}. With {@link #inArrivalOrder()}, records do not wait.
  *
  * <pre>{@code
  * record Click(String user, Instant time, long cents) {}
@@ -36,7 +36,7 @@ import java.util.Optional;
  * Streams.in(akkord).json(Folder.of("clicks"), Click.class, Click::time)
  *     .keyBy(Click::user)
  *     .reduce(Windows.tumbling(Duration.ofMinutes(1)), Click::cents, Long::sum)
- *     .start("cents-per-minute", JsonFiles.in("totals"));
+ *     .start("cents-per-minute", JsonFiles.in("totals"), StreamOptions.DEFAULT.droppingLate());
  * }</pre>
  *
  * @param <K> the type of the keys
@@ -108,7 +108,7 @@ public final class KeyedStream<K, T> {
      * Streams.in(akkord).json(Folder.of("clicks"), Click.class, Click::time)
      *     .keyBy(Click::user)
      *     .reduce(Windows.sessions(Duration.ofMinutes(30)), click -> 1L, Long::sum)
-     *     .start("clicks-per-visit", JsonFiles.in("visits"));
+     *     .start("clicks-per-visit", JsonFiles.in("visits"), StreamOptions.DEFAULT.droppingLate());
      * }</pre>
      *
      * @param windows the tumbling, sliding or session windows
@@ -239,7 +239,8 @@ public final class KeyedStream<K, T> {
      *     streams.json(Folder.of("paid"), Step.class, Step::time).keyBy(Step::order);
      * KeyedStream<String, Step> shipped =
      *     streams.json(Folder.of("shipped"), Step.class, Step::time).keyBy(Step::order);
-     * paid.join(shipped, Duration.ofHours(1)).start("fast-orders", JsonFiles.in("fast"));
+     * paid.join(shipped, Duration.ofHours(1))
+     *     .start("fast-orders", JsonFiles.in("fast"), StreamOptions.DEFAULT.droppingLate());
      * }</pre>
      *
      * @param other the right side of the join, whose records are the second element of each pair

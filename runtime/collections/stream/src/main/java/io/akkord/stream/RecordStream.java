@@ -128,7 +128,8 @@ public final class RecordStream<T> {
      *
      * <p>The keyed operator that follows shuffles its input, so that one task holds all state of a key. Tumbling and
      * sliding windows reduce the values of each task before the shuffle. Equal integers are the same key regardless
-     * of their width. If a redeployed key function returns different values, the new keys start with empty state.
+     * of their width. A deployment that changes the key function is rejected without
+     * {@link StreamOptions#acceptingKeyChange}.
      *
      * @param key returns a non-null string, number, enum or time, or a record or list of those types
      * @see StreamOptions#withParallelism
@@ -151,7 +152,7 @@ public final class RecordStream<T> {
      * Streams.in(akkord).json(Folder.of("clicks"), Click.class, Click::time)
      *     .toTable(Windows.tumbling(Duration.ofMinutes(1)), Click.class)
      *     .sql("select median(cents) from records", Double.class)
-     *     .start("medians", JsonFiles.in("medians"));
+     *     .start("medians", JsonFiles.in("medians"), StreamOptions.DEFAULT.untilEnd());
      * }</pre>
      *
      * @param windows determines which records are queried together
@@ -214,6 +215,7 @@ public final class RecordStream<T> {
      * @param options the complete options for this deployment, derived from {@link StreamOptions#DEFAULT}
      * @return a handle for monitoring and controlling the stream
      * @throws io.akkord.stream.value.StreamException if the stored offsets or state are incompatible with this program,
+     *     if the options do not say what happens to late records,
      *     if the stream has finished and has unread input, or if a file or Delta Lake sink would get the updates of a
      *     window without their timing; the existing stream is left unchanged
      * @throws IllegalArgumentException if the name is invalid
@@ -230,7 +232,8 @@ public final class RecordStream<T> {
      * A finished stream can be rewound too.
      *
      * <p>The stream discards its state, resets its counts to zero, and rereads enough input to complete every window
-     * that ends after the given time. Sinks treat the repeated results as new records.
+     * that ends after the given time. Sinks treat the repeated results as new records, so one that only
+     * appends, such as a folder or a topic without compaction, must be empty.
      *
      * <p>A stream with session windows or other per-key state rereads its input from the beginning. Because the state
      * is recomputed, a rewind can deploy a changed key or value type, which {@code start} rejects. This method blocks
@@ -247,12 +250,31 @@ public final class RecordStream<T> {
      * @see StreamHandle#rewind
      */
     public StreamHandle rewind(String name, Instant time, Sink<? super T> sink, StreamOptions options) {
+        return rewind(name, time, options.pipeline(target("", sink)), false);
+    }
+
+    /**
+     * Rewinds like {@link #rewind}, even into a sink that keeps the earlier results beside the new ones.
+     *
+     * @param name identifies the stream
+     * @param time the event time from which results are emitted again
+     * @param sink receives the records of this stream
+     * @param options the complete options for this deployment
+     * @return a handle for monitoring and controlling the stream
+     */
+    public StreamHandle rewindAcceptingDuplicates(
+            String name, Instant time, Sink<? super T> sink, StreamOptions options) {
+        return rewind(name, time, options.pipeline(target("", sink)), true);
+    }
+
+    private StreamHandle rewind(String name, Instant time, Pipeline pipeline, boolean acceptsDuplicates) {
         StreamHandle handle = new StreamHandle(session, name);
-        Pipeline pipeline = options.pipeline(target("", sink));
         String round = handle.calls()
                 .change(
                         "the rewind",
-                        series -> Takeover.by(series, pipeline).rewind(time).value());
+                        series -> Takeover.by(series, pipeline)
+                                .rewind(time, acceptsDuplicates)
+                                .value());
         handle.calls().awaitPrepared(new GraphId(round));
         return handle;
     }

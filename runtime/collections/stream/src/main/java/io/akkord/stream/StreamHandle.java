@@ -213,7 +213,7 @@ public final class StreamHandle {
      * @throws GraphNotFoundException if the stream does not exist
      */
     public void resume() {
-        takeOver(false, Optional.empty(), Optional.empty());
+        takeOver(false, Optional.empty(), Optional.empty(), false);
     }
 
     /**
@@ -228,7 +228,7 @@ public final class StreamHandle {
      * @see StreamOptions#acceptingDataLoss()
      */
     public void resumeAcceptingDataLoss() {
-        takeOver(true, Optional.empty(), Optional.empty());
+        takeOver(true, Optional.empty(), Optional.empty(), false);
     }
 
     /**
@@ -241,7 +241,7 @@ public final class StreamHandle {
      * @throws GraphNotFoundException if the stream does not exist
      */
     public void resumeSkipping(String id) {
-        takeOver(false, Optional.empty(), Optional.of(SkipIds.require(id)));
+        takeOver(false, Optional.empty(), Optional.of(SkipIds.require(id)), false);
     }
 
     /**
@@ -251,18 +251,28 @@ public final class StreamHandle {
      * <p>This method needs a worker and blocks until the rewind is recorded, but does not wait for the reprocessing.
      *
      * @param time the event time from which results are emitted again
-     * @throws io.akkord.stream.value.StreamException if the stream has not reached that time, uses processing time, or
-     *     needs records that a source no longer has
+     * @throws io.akkord.stream.value.StreamException if the stream has not reached that time, uses processing time,
+     *     needs records that a source no longer has, or has a sink that only appends and is not empty
      * @throws GraphNotFoundException if the stream does not exist
      */
     public void rewind(Instant time) {
-        takeOver(false, Optional.of(time), Optional.empty());
+        takeOver(false, Optional.of(time), Optional.empty(), false);
     }
 
-    private void takeOver(boolean acceptsLosses, Optional<Instant> time, Optional<String> skip) {
+    /**
+     * Rewinds like {@link #rewind}, even into a sink that keeps the earlier results beside the new ones.
+     *
+     * @param time the event time from which results are emitted again
+     */
+    public void rewindAcceptingDuplicates(Instant time) {
+        takeOver(false, Optional.of(time), Optional.empty(), true);
+    }
+
+    private void takeOver(
+            boolean acceptsLosses, Optional<Instant> time, Optional<String> skip, boolean acceptsDuplicates) {
         calls.observe(
                 "the last round", series -> last(series, series.rounds()).id().value());
-        new Resume(calls.series().stream(), acceptsLosses, time, skip).run(calls);
+        new Resume(calls.series().stream(), acceptsLosses, time, skip, acceptsDuplicates).run(calls);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.akkord.stream.connect.Sink;
 import io.akkord.stream.internal.job.Pipeline;
 import io.akkord.stream.internal.job.Settings;
 import io.akkord.stream.internal.plan.Rules;
+import io.akkord.stream.internal.plan.TimeRules;
 import io.akkord.stream.value.SetAside;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +31,10 @@ public final class StreamOptions {
      * timeout of 30 seconds. The stream runs indefinitely, and fails on poison records and data loss.
      */
     public static final StreamOptions DEFAULT = new StreamOptions(
-            Settings.of(new Rules(2, 200, 0, 30_000, 3_600_000, false, false, Optional.empty())), List.of());
+                    Settings.of(
+                            new Rules(2, 200, 0, 30_000, 3_600_000, false, false, Optional.empty()), TimeRules.DEFAULT),
+                    List.of())
+            .with(draft -> draft.refusesRepeatedFiles = true);
 
     private static final int MAX_PARALLELISM = 256;
 
@@ -107,6 +111,37 @@ public final class StreamOptions {
     }
 
     /**
+     * Makes windows and joins count and leave out late records. {@link #withDeadLetterSink} does the same, and keeps
+     * them. Without {@link #untilEnd()}, a window or join by event time needs one of these two options, or
+     * {@link #failingOnLate()}, which this option replaces.
+     *
+     * @see StreamStatus#late()
+     */
+    public StreamOptions droppingLate() {
+        return with(draft -> draft.late = TimeRules.Late.DROPPED);
+    }
+
+    /**
+     * Makes a late record fail the stream, and so a record that would reach a stateful function out of order. Nothing
+     * is lost: start the stream again with another option, or {@linkplain StreamHandle#resumeSkipping skip} the late
+     * record. This option replaces {@link #droppingLate()}.
+     */
+    public StreamOptions failingOnLate() {
+        return with(draft -> draft.late = TimeRules.Late.FAILS);
+    }
+
+    /**
+     * Lets a running {@code reduce}, {@code mapWithState}, {@code process} and {@code joinLatest} get a record that is
+     * behind the watermark, although they have already got later ones. Without {@link #untilEnd()}, these operators
+     * need this option or {@link #failingOnLate()} if they follow event time.
+     *
+     * @see KeyedStream#inArrivalOrder()
+     */
+    public StreamOptions acceptingDisorder() {
+        return with(draft -> draft.acceptsDisorder = true);
+    }
+
+    /**
      * Lets the wall clock advance the watermark, so that windows close and timers fire even when no records arrive. The
      * watermark of a split without unread records stays at most {@code lag} behind the clock. A record that takes
      * longer than {@code lag} to reach the source may be late. By default, the watermark follows the clock only for
@@ -137,8 +172,8 @@ public final class StreamOptions {
     }
 
     /**
-     * Sets how far the event time of a record may be ahead of the clock. A record that is further ahead is a poison record,
-     * because it would advance the watermark and make the following records late. The default is one hour.
+     * Sets how far the event time of a record may be ahead of the clock. A record that is further ahead is a poison
+     * record. The default is one hour.
      *
      * <p>A rejected record is accepted if you rewind the stream after the record's time has passed.
      *
@@ -150,8 +185,21 @@ public final class StreamOptions {
     }
 
     /**
+     * Lets an event time that is ahead of the wall clock advance the watermark, as simulated times must. By default it
+     * does not, so that one fast clock cannot make the other records late.
+     *
+     * @see #withMaxClockSkew
+     */
+    public StreamOptions trustingClocks() {
+        return with(draft -> draft.trustsClocks = true);
+    }
+
+    /**
      * Makes the stream read all available records, close all windows, and finish permanently. Use this option to
      * process a fixed input or to drain a running stream. This option replaces {@link #availableNow()}.
+     *
+     * <p>The input counts as complete, so windows close only at its end, and its order does not matter. A record can
+     * only be late for a window that an earlier run has closed.
      *
      * <p>All pending timers fire before the stream finishes. Starting a finished stream again is rejected if its
      * sources have unread records, but a stream that uses event time can still be rewound.
@@ -163,6 +211,15 @@ public final class StreamOptions {
             draft.ends = true;
             draft.availableNow = false;
         });
+    }
+
+    /**
+     * Makes a stream with {@link #untilEnd()} advance its watermark while it reads, like an endless one. It then emits
+     * results earlier and keeps less state, but records can be late. Use this option for large input that is sorted by
+     * time, or to test how a program treats late records.
+     */
+    public StreamOptions usingWatermarks() {
+        return with(draft -> draft.usesWatermarks = true);
     }
 
     /**
@@ -191,6 +248,15 @@ public final class StreamOptions {
     }
 
     /**
+     * Lets the stream read a renamed file as new input, and deliver a whole file again after it has changed.
+     * By default the stream fails, because the records may be duplicates, and you can accept the individual case with
+     * {@link StreamHandle#resumeAcceptingDataLoss}.
+     */
+    public StreamOptions acceptingRepeatedFiles() {
+        return with(draft -> draft.refusesRepeatedFiles = false);
+    }
+
+    /**
      * Discards the stored offsets and state of sources and operators that are no longer in the program, and the
      * undelivered records of sinks that are no longer in it. Without this option, starting such a program is rejected.
      *
@@ -201,6 +267,17 @@ public final class StreamOptions {
      */
     public StreamOptions droppingUnusedState() {
         return with(draft -> draft.dropsUnusedState = true);
+    }
+
+    /**
+     * Lets operators keep their state although the code of their key functions has changed. Without this option,
+     * starting such a program is rejected, because a key with another value starts with empty state. The acceptance
+     * holds for one version of the key functions, so it can stay in the program.
+     *
+     * @param id the identifier that the rejection gives for the changed functions
+     */
+    public StreamOptions acceptingKeyChange(String id) {
+        return with(draft -> draft.acceptedKeys = Optional.of(id));
     }
 
     /**
@@ -307,7 +384,10 @@ public final class StreamOptions {
                         draft.losses,
                         draft.dropsUnusedState,
                         draft.outboxLimit,
-                        Optional.empty()),
+                        Optional.empty(),
+                        new TimeRules(draft.late, draft.acceptsDisorder, draft.trustsClocks, draft.usesWatermarks),
+                        draft.acceptedKeys,
+                        draft.refusesRepeatedFiles),
                 sinks);
     }
 
@@ -318,6 +398,12 @@ public final class StreamOptions {
         Settings.Losses losses = settings.losses();
         boolean dropsUnusedState = settings.dropsUnusedState();
         Optional<Settings.OutboxLimit> outboxLimit = settings.outboxLimit();
+        Optional<String> acceptedKeys = settings.acceptedKeys();
+        boolean refusesRepeatedFiles = settings.refusesRepeatedFiles();
+        TimeRules.Late late = settings.time().late();
+        boolean acceptsDisorder = settings.time().acceptsDisorder();
+        boolean trustsClocks = settings.time().trustsClocks();
+        boolean usesWatermarks = settings.time().usesWatermarks();
         int lanes = rules.lanes();
         long everyMillis = rules.everyMillis();
         long latenessMillis = rules.latenessMillis();

@@ -22,8 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The files of a folder that are not UTF-8. */
 class EncodingsTest extends StreamFixture {
     private static final Charset BALTIC = Charset.forName("windows-1257");
-    private static final StreamOptions NIGHTLY =
-            StreamOptions.DEFAULT.availableNow().skippingPoison();
+    private static final StreamOptions NIGHTLY = TOLERANT.availableNow().skippingPoison();
 
     private final Kept sink = Kept.fresh();
 

@@ -27,7 +27,7 @@ public class EndlessTest extends StreamFixture {
         Instant begin = session.now();
         Kept sink = Kept.fresh();
         RecordStream<Instant> ticks = streams.ticks(Duration.ofSeconds(1));
-        StreamHandle stream = ticks.start("ticks", sink);
+        StreamHandle stream = ticks.start("ticks", sink, TOLERANT);
         cluster.advance(Duration.ofSeconds(25));
         assertThat(stream.status().rate()).isBetween(0.8, 1.2);
         stream.pause();
@@ -65,7 +65,7 @@ public class EndlessTest extends StreamFixture {
     void aKeyBeginsAnewBehindTheWatermark() throws IOException {
         Kept sink = Kept.fresh();
         totals(folder("in", List.of(List.of(Click.at("a", 0, 1), Click.at("b", 1_500, 2), Click.at("c", 3_000, 4)))))
-                .start("totals", sink);
+                .start("totals", sink, TOLERANT);
         Files.writeString(
                 directory.resolve("in/0.jsonl"),
                 Click.at("a", 3_001, 10).json() + Click.at("b", 3_002, 10).json(),
@@ -80,14 +80,14 @@ public class EndlessTest extends StreamFixture {
     void aStreamOfWhichAGraphWasDeletedDoesNotGoOnAsIfNothingWasWritten() {
         Kept sink = Kept.fresh();
         RecordStream<Instant> ticks = streams.ticks(Duration.ofSeconds(1));
-        StreamHandle stream = ticks.start("ticks", sink);
+        StreamHandle stream = ticks.start("ticks", sink, TOLERANT);
         cluster.advance(Duration.ofSeconds(15));
         stream.pause();
 
         for (GraphStatus round : Results.await(session.graphs(GraphFilter.ALL))) {
             if (round.state() == GraphStatus.State.CANCELLED) {
                 session.delete(round.id());
-                assertThatThrownBy(() -> ticks.start("ticks", sink)).hasMessageContaining("was deleted");
+                assertThatThrownBy(() -> ticks.start("ticks", sink, TOLERANT)).hasMessageContaining("was deleted");
             }
         }
 

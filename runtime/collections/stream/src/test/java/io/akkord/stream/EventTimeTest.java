@@ -6,9 +6,6 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.internal.StandingGraphs;
 import io.akkord.stream.value.Window;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
 /** When windows close, which records are late, and in which order state sees records. */
@@ -18,7 +15,7 @@ public class EventTimeTest extends StreamFixture {
     @Test
     void recordsThatAreOutOfOrderCountWhileTheirWindowIsOpenEvenInANewSplit() {
         Feed feed = Feed.of(Click.at("a", 900, 1), Click.at("a", 10, 2));
-        StreamHandle stream = windowSums(clicks(feed), 1_000).start("s", sink);
+        StreamHandle stream = windowSums(clicks(feed), 1_000).start("s", sink, TOLERANT);
         feed.add(1, Click.at("a", 5, 4), Click.at("a", 1_000, 0))
                 .add(0, Click.at("a", 1_000, 0), Click.at("a", 999, 8));
         pass(11);
@@ -51,7 +48,7 @@ public class EventTimeTest extends StreamFixture {
     @Test
     void stateWaitsForTheSlowestSplitUntilThatIsIdle() {
         Feed feed = Feed.of(Click.at("a", 30, 100)).add(1, Click.at("a", 10, 1));
-        runningSums(clicks(feed)).start("s", sink);
+        runningSums(clicks(feed)).start("s", sink, TOLERANT);
         feed.add(1, Click.at("a", 20, 10));
         pass(29);
         assertThat(sink.records()).containsExactly(1L, 11L);
@@ -63,7 +60,7 @@ public class EventTimeTest extends StreamFixture {
     @Test
     void aQuietStreamGivesStateTheRecordsThatTheWatermarkHasNotReached() {
         runningSums(clicks(Feed.of(Click.at("a", 30, 10), Click.at("a", 10, 1))))
-                .start("s", sink, StreamOptions.DEFAULT.withMaxOutOfOrderness(Duration.ofMinutes(1)));
+                .start("s", sink, TOLERANT.withMaxOutOfOrderness(Duration.ofMinutes(1)));
         pass(58);
         assertThat(sink.records()).isEmpty();
         pass(6);
@@ -75,7 +72,7 @@ public class EventTimeTest extends StreamFixture {
     void recordsWaitForTheNextNightAsFarAsTheyMayBeOutOfOrder() {
         Feed feed = Feed.of(Click.at("a", 10, 1), Click.at("a", 100, 100));
         StreamHandle stream = runningSums(clicks(feed))
-                .start("s", sink, StreamOptions.DEFAULT.availableNow().withMaxOutOfOrderness(Duration.ofSeconds(5)));
+                .start("s", sink, TOLERANT.availableNow().withMaxOutOfOrderness(Duration.ofSeconds(5)));
         stream.await();
         cluster.advance(Duration.ofDays(1));
         feed.add(0, Click.at("a", 90, 10), Click.at("a", 10_000, 0));
@@ -86,28 +83,11 @@ public class EventTimeTest extends StreamFixture {
     }
 
     @Test
-    void stateThatGetsTheRecordsOfAKeyOutOfOrderSaysSoInTheLog() {
-        List<String> messages = new ArrayList<>();
-        Logger log = Logger.getLogger("io.akkord.stream");
-        log.setFilter(record -> messages.add(record.getMessage()));
-        try {
-            all(
-                    runningSums(clicks(Feed.of(
-                            Click.at("a", 90, 1), Click.at("b", 0, 1), Click.at("a", 50, 1), Click.at("a", 5, 1)))),
-                    TO_THE_END);
-        } finally {
-            log.setFilter(null);
-        }
-
-        assertThat(messages).singleElement().asString().contains("40 ms out of order", "withMaxOutOfOrderness");
-    }
-
-    @Test
     void aBlockedSplitIsNeverIdle() {
         Feed feed = Feed.of(Click.at("a", 0, 1), Click.at("a", 5_000, 0))
                 .add(1, Click.at("a", 1, 2), Click.at("a", 5_000, 0));
         feed.content().blocked.add("1");
-        windowSums(clicks(feed), 1_000).start("s", sink);
+        windowSums(clicks(feed), 1_000).start("s", sink, TOLERANT);
         pass(100);
         feed.content().blocked.clear();
         pass(2);
@@ -118,7 +98,7 @@ public class EventTimeTest extends StreamFixture {
     @Test
     void aSourceThatIsAwayShowsInTheStatusAndItsSplitsAreNotIdleWhenItIsBack() {
         Feed feed = Feed.of(Click.at("a", 0, 1)).add(1, Click.at("a", 0, 2));
-        StreamHandle stream = windowSums(clicks(feed), 1_000).start("s", sink);
+        StreamHandle stream = windowSums(clicks(feed), 1_000).start("s", sink, TOLERANT);
         feed.content().isAway = true;
         pass(100);
         assertThat(stream.status().message().orElseThrow()).contains("waits for", "the feed is away");
@@ -135,7 +115,7 @@ public class EventTimeTest extends StreamFixture {
     void windowsByTheClockCloseInAQuietStreamEvenBesideOnesByEventTime() {
         windowSums(streams.json(Feed.of(Click.at("a", 0, 1), Click.at("a", 0, 2)), Click.class), 60_000)
                 .union(windowSums(clicks(Feed.of(Click.at("a", 0, 4))), 60_000))
-                .start("s", sink);
+                .start("s", sink, TOLERANT);
         pass(59);
         assertThat(sink.records()).isEmpty();
 
@@ -148,8 +128,7 @@ public class EventTimeTest extends StreamFixture {
         long now = session.now().toEpochMilli();
         Feed feed = Feed.of(Click.at("a", 0, 1), Click.at("a", 1, 2), Click.at("a", now, 4))
                 .inBatchesOf(1);
-        windowSums(clicks(feed), 1_000)
-                .start("s", sink, StreamOptions.DEFAULT.withMaxWatermarkLag(Duration.ofSeconds(5)));
+        windowSums(clicks(feed), 1_000).start("s", sink, TOLERANT.withMaxWatermarkLag(Duration.ofSeconds(5)));
         pass(5);
         assertThat(sink.records()).containsExactly(3L);
 
@@ -160,7 +139,7 @@ public class EventTimeTest extends StreamFixture {
     @Test
     void anIdleStreamRunsFewSmallRoundsAndStillReadsTheNextRecord() {
         Feed feed = Feed.of(Click.at("a", 0, 1));
-        runningSums(clicks(feed)).start("s", sink);
+        runningSums(clicks(feed)).start("s", sink, TOLERANT);
         pass(1_200);
 
         GraphStatus last = StandingGraphs.rounds(session, "s").get(1);

@@ -27,7 +27,7 @@ class HeldRecordsTest extends StreamFixture {
                             context.setTimer(click.time().plusSeconds(1));
                         },
                         (time, context) -> context.emit("timer " + time.getEpochSecond()))
-                .start("s", sink, StreamOptions.DEFAULT.withMaxOutOfOrderness(Duration.ofSeconds(5)));
+                .start("s", sink, TOLERANT.withMaxOutOfOrderness(Duration.ofSeconds(5)));
         pass(15);
         assertThat(stream.status().held()).hasValue(2L);
 
@@ -42,7 +42,7 @@ class HeldRecordsTest extends StreamFixture {
                 .<Long>reduce(DAY, click -> 1L, Long::sum)
                 .filter(count -> count.first().equals("sound"))
                 .map(count -> count.second())
-                .start("s", sink, StreamOptions.DEFAULT.withParallelism(parallelism));
+                .start("s", sink, TOLERANT.withParallelism(parallelism));
     }
 
     private void sendForSeconds(int seconds) {
@@ -103,10 +103,10 @@ class HeldRecordsTest extends StreamFixture {
     @Test
     void aClockTimerFiresOnTimeWithoutInputAndSurvivesRescalingAndAPause() {
         feed.add(0, Click.at("a", 0, 60), Click.at("b", 0, 60), Click.at("c", 0, 7_200), Click.at("d", 0, 1_000_000));
-        silentUsers().start("s", sink);
+        silentUsers().start("s", sink, TOLERANT);
         pass(30);
         feed.add(0, Click.at("b", 1, 1_000));
-        StreamHandle stream = silentUsers().start("s", sink, StreamOptions.DEFAULT.withParallelism(5));
+        StreamHandle stream = silentUsers().start("s", sink, TOLERANT.withParallelism(5));
         pass(29);
         assertThat(sink.records()).isEmpty();
         pass(2);
@@ -131,7 +131,7 @@ class HeldRecordsTest extends StreamFixture {
                 .keyBy(text -> text)
                 .<Long>reduce(Windows.tumbling(Duration.ofSeconds(1)), text -> 1L, Long::sum)
                 .map(window -> window.key() + " " + window.start().getEpochSecond())
-                .start("s", sink);
+                .start("s", sink, TOLERANT);
         pass(10);
         feed.add(0, Click.at("b", 11_000, 1_000));
 
@@ -143,7 +143,7 @@ class HeldRecordsTest extends StreamFixture {
     void aRecordThatIsLateBecauseItsSplitWasIdleSaysSo() {
         feed.add(0, Click.at("wired", 0, 1)).add(1, Click.at("battery", 0, 1));
         Kept dead = Kept.fresh();
-        windowSums(clicks(feed), 1_000).start("s", sink, StreamOptions.DEFAULT.withDeadLetterSink(dead));
+        windowSums(clicks(feed), 1_000).start("s", sink, TOLERANT.withDeadLetterSink(dead));
         pass(40);
         feed.add(0, Click.at("wired", 40_000, 1));
         pass(5);

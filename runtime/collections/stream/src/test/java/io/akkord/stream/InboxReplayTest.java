@@ -1,6 +1,7 @@
 package io.akkord.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
@@ -51,8 +52,8 @@ class InboxReplayTest extends StreamFixture {
     }
 
     @Test
-    void otherRecordsOfAReplayAreAppendedWithAWarning() throws Exception {
-        assertThat(warningsWith("x")).containsOnlyOnce("other records");
-        assertThat(records()).containsExactly("a", "b", "b", "x", "a");
+    void otherRecordsOfAReplayAreRefused() throws Exception {
+        assertThatThrownBy(() -> warningsWith("x")).hasMessageContaining("other records");
+        assertThat(records()).containsExactly("a", "b", "b");
     }
 }

@@ -66,7 +66,7 @@ public class KafkaStreamsOracleTest extends StreamFixture {
                 ? Windows.sessions(Duration.ofMillis(size))
                 : Windows.sliding(Duration.ofMillis(size), Duration.ofMillis(slide));
 
-        List<Object> results = byAkkord(random, program, windows, clicks, program.grace());
+        List<Object> results = byAkkord(random, program, windows, clicks, waiting(program.grace()));
 
         assertThat(results)
                 .as(program.toString())
@@ -88,7 +88,7 @@ public class KafkaStreamsOracleTest extends StreamFixture {
                 .withAllowedLateness(Duration.ofMillis(program.grace() - disorder));
 
         Map<Object, Object> last = new HashMap<>();
-        byAkkord(random, program, windows, clicks, disorder)
+        byAkkord(random, program, windows, clicks, waiting(disorder))
                 .forEach(result -> last.put(((List<?>) result).subList(0, 2), result));
 
         assertThat(last.values())
@@ -96,8 +96,29 @@ public class KafkaStreamsOracleTest extends StreamFixture {
                 .containsExactlyInAnyOrderElementsOf(byKafkaStreams(program, clicks));
     }
 
+    /** No record is left out here, because complete input closes no window before its end. */
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("fewerSeeds")
+    void sessionsOfCompleteInputEqualThoseWithAnEndlessGrace(int seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Program program = new Program(random.nextInt(10, 200), 0, 1_000_000, Reduction.SUM);
+        List<Click> clicks = randomClicks(random, program);
+
+        assertThat(byAkkord(
+                        random,
+                        program,
+                        Windows.sessions(Duration.ofMillis(program.size())),
+                        clicks,
+                        StreamOptions.DEFAULT))
+                .containsExactlyInAnyOrderElementsOf(byKafkaStreams(program, clicks));
+    }
+
+    private static StreamOptions waiting(int disorder) {
+        return TOLERANT.withMaxOutOfOrderness(Duration.ofMillis(disorder));
+    }
+
     private List<Object> byAkkord(
-            SplittableRandom random, Program program, Windows windows, List<Click> clicks, int disorder) {
+            SplittableRandom random, Program program, Windows windows, List<Click> clicks, StreamOptions options) {
         return all(
                 clicks(Feed.of(clicks.toArray(Click[]::new)).inBatchesOf(random.nextInt(15, 200)))
                         .keyBy(Click::user)
@@ -107,7 +128,7 @@ public class KafkaStreamsOracleTest extends StreamFixture {
                                 window.start().toEpochMilli(),
                                 window.end().toEpochMilli(),
                                 window.value())),
-                TO_THE_END.withParallelism(random.nextInt(1, 4)).withMaxOutOfOrderness(Duration.ofMillis(disorder)));
+                options.withParallelism(random.nextInt(1, 4)));
     }
 
     private static List<Click> randomClicks(SplittableRandom random, Program program) {
@@ -128,7 +149,8 @@ public class KafkaStreamsOracleTest extends StreamFixture {
         return clicks;
     }
 
-    /** Kafka Streams can retract a closed session and extend it. Akkord gives a session once, and reports such a record as late. */
+    /** Kafka Streams can retract a closed session and extend it, which a sink without retractions would count twice. For Akkord such
+     * a record is late, so it fails the stream unless the program has chosen otherwise. */
     private static boolean mayReopen(List<Click> earlier, Click click, long watermark, long gap) {
         return earlier.stream()
                 .filter(other -> other.user().equals(click.user()))

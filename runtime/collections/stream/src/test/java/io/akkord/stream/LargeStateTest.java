@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 /** State that is too large for the heap's share, and its files. */
 public class LargeStateTest extends StreamFixture {
     private static final int KEYS = 70_000;
-    private static final StreamOptions NIGHTLY =
-            StreamOptions.DEFAULT.availableNow().withParallelism(1);
+    private static final StreamOptions NIGHTLY = TOLERANT.availableNow().withParallelism(1);
 
     private final Kept sink = Kept.fresh();
     private final Feed feed = Feed.fresh();

@@ -38,7 +38,7 @@ public class OperatorsTest extends StreamFixture {
                             context.setTimer(click.time().plus(TEN));
                         },
                         (time, context) -> context.emit(context.key() + "@" + time.toEpochMilli()))
-                .start("s", sink);
+                .start("s", sink, TOLERANT);
 
         assertThat(sink.records()).containsExactly("b@10");
     }
@@ -181,7 +181,7 @@ public class OperatorsTest extends StreamFixture {
         StreamHandle stream = streams.text(feed)
                 .<Integer>lookUp("prices", item -> item)
                 .map(pair -> pair.second().orElse(0))
-                .start("s", sink);
+                .start("s", sink, TOLERANT);
         pass(60);
         streams.replaceLookupTable("prices", Task.literal(Map.of("tea", 2)));
         assertThatThrownBy(() -> streams.replaceLookupTable("prices", Task.call(OperatorsTest::broken)))
@@ -207,7 +207,7 @@ public class OperatorsTest extends StreamFixture {
 
         assertThat(all(
                         flushed.keyBy(one -> "all").reduce(Windows.tumbling(Duration.ofDays(1)), one -> one, Long::sum),
-                        StreamOptions.DEFAULT))
+                        TOLERANT))
                 .hasSize(1);
     }
 
@@ -222,7 +222,7 @@ public class OperatorsTest extends StreamFixture {
                                         .or(pair::second)
                                         .orElseThrow()
                                         .cents()),
-                        StreamOptions.DEFAULT))
+                        TOLERANT))
                 .containsExactly(1L, 4L, 2L);
     }
 }

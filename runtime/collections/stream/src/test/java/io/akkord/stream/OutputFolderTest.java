@@ -45,7 +45,7 @@ public class OutputFolderTest extends StreamFixture {
     @Test
     void aBatchThatARollingSinkHasTakenIsNotWrittenAgainByAPlainOne() {
         RecordStream<Long> sums = runningSums(clicks(Feed.of(Click.at("a", 0, 1))));
-        StreamOptions options = StreamOptions.DEFAULT.availableNow();
+        StreamOptions options = TOLERANT.availableNow();
         assertThatThrownBy(sums.start("s", new FailingAfter(rolling()), options)::await)
                 .hasMessageContaining("after its commit");
 
@@ -59,7 +59,7 @@ public class OutputFolderTest extends StreamFixture {
     void deletingAStreamPublishesWhatARollingSinkHoldsAndWorksIfItsFolderIsGone() throws Exception {
         for (String name : List.of("kept", "gone")) {
             runningSums(clicks(Feed.of(Click.at("a", 0, 1))))
-                    .start(name, JsonFiles.in(directory + "/" + name).rolling(1 << 20, Duration.ofHours(1)));
+                    .start(name, JsonFiles.in(directory + "/" + name).rolling(1 << 20, Duration.ofHours(1)), TOLERANT);
         }
         pass(1);
         Files.move(directory.resolve("gone"), directory.resolve("moved"));

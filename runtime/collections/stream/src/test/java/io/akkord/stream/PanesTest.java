@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 public class PanesTest extends StreamFixture {
     private static final Duration SLIDE = Duration.ofMinutes(5);
     static final Windows DAYS = Windows.sliding(Duration.ofDays(1), SLIDE);
-    private static final StreamOptions NIGHTLY =
-            StreamOptions.DEFAULT.availableNow().withParallelism(1);
+    private static final StreamOptions NIGHTLY = TOLERANT.availableNow().withParallelism(1);
     static final AtomicLong CALLS = new AtomicLong();
 
     private final Feed feed = Feed.fresh();

@@ -105,7 +105,7 @@ public class PoisonTest extends StreamFixture {
         stream.await();
 
         assertThatThrownBy(() -> byUser.reduce(Windows.sessions(Duration.ofSeconds(1)), Click::cents, Long::sum)
-                        .start("s", sink))
+                        .start("s", sink, TOLERANT))
                 .hasMessageContainingAll("windows of 1000 ms", "sessions with gaps");
         byUser.reduce(SECONDS, Click::cents, Long::sum)
                 .start("s", sink, TO_THE_END)

@@ -2,10 +2,12 @@ package io.akkord.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.TaskFailedException;
+import io.akkord.application.Lambdas;
 import io.akkord.bag.value.Pair;
 import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.stream.file.Folder;
@@ -23,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A change of one part of a program leaves the results of the other parts as they would have been. */
 class RedeployTest extends StreamFixture {
-    private static final StreamOptions NIGHTLY = StreamOptions.DEFAULT.availableNow();
+    private static final StreamOptions NIGHTLY = TOLERANT.availableNow();
     private static final Duration DAY = Duration.ofDays(1);
 
     private final Kept sink = Kept.fresh();
@@ -57,7 +59,7 @@ class RedeployTest extends StreamFixture {
     void aNewJoinWithASourceThatIsAheadClosesNoWindowsOfOtherOperators() {
         RecordStream<Click> behind = clicks(feed);
         RecordStream<Click> ahead = clicks(Feed.of(Click.at("a", 100_000, 1)));
-        StreamOptions options = StreamOptions.DEFAULT.withSink("ahead", ahead, Kept.fresh());
+        StreamOptions options = TOLERANT.withSink("ahead", ahead, Kept.fresh());
         windowSums(behind, 1_000).start("s", sink, options).pause();
         feed.add(0, Click.at("a", 500, 2), Click.at("a", 1_500, 4));
 
@@ -182,31 +184,76 @@ class RedeployTest extends StreamFixture {
     }
 
     @Test
-    void operatorsThatOnlyTheirOrderTellsApartAreReportedUntilTheyHaveNames() {
-        var users = clicks(feed).keyBy(Click::user);
-        var sums = users.reduce(DAY, Click::cents, (a, b) -> a + b);
-        var products = users.reduce(DAY, Click::cents, (a, b) -> a * b);
-        var named = users.withStateName("product")
-                .reduce(DAY, Click::cents, (a, b) -> a * b)
-                .union(users.withStateName("sum").reduce(DAY, Click::cents, Long::sum));
+    void reorderedLambdasKeepTheirState() {
+        feed.add(0, Click.at("a", 1, 10));
+        RecordStream<Click> clicks = clicks(feed);
+        running(clicks, "sum ", Lambdas.SUM)
+                .union(running(clicks, "product ", Lambdas.PRODUCT))
+                .start("s", sink, NIGHTLY)
+                .await();
+        feed.add(0, Click.at("a", 2, 100));
 
-        assertThat(Warnings.during(
-                        () -> sums.union(products).start("s", sink, NIGHTLY).await()))
-                .isEmpty();
-        assertThat(Warnings.during(
-                        () -> products.union(sums).start("s", sink, NIGHTLY).await()))
-                .containsOnlyOnce("only by their order")
-                .contains("withStateName");
-        named.start("s", sink, NIGHTLY).await();
-        assertThat(Warnings.during(() -> named.start("s", sink, NIGHTLY).await()))
-                .isEmpty();
+        running(clicks, "product ", Lambdas.PRODUCT_AGAIN)
+                .union(running(clicks, "sum ", Lambdas.SUM_AGAIN))
+                .start("s", sink, NIGHTLY)
+                .await();
+
+        assertThat(sink.records()).hasSize(6).contains("sum 111", "product 1000");
+    }
+
+    @Test
+    void severalEditedLambdasAreRefusedUntilTheirOperatorsHaveNames() {
+        var users = clicks(feed).keyBy(Click::user);
+        users.reduce(DAY, Click::cents, Lambdas.SUM)
+                .union(users.reduce(DAY, Click::cents, Lambdas.PRODUCT))
+                .start("s", sink, NIGHTLY)
+                .await();
+        var sum = users.withStateName("sum");
+        var product = users.withStateName("product");
+        var edited = product.reduce(DAY, Click::cents, Lambdas.DOUBLE_PRODUCT)
+                .union(sum.reduce(DAY, Click::cents, Lambdas.SUM_PLUS_ONE));
+
+        assertThatThrownBy(() -> edited.start("s", sink, NIGHTLY))
+                .hasMessageContainingAll("only their order", "withStateName");
+        sum.reduce(DAY, Click::cents, Lambdas.SUM)
+                .union(product.reduce(DAY, Click::cents, Lambdas.PRODUCT))
+                .start("s", sink, NIGHTLY)
+                .await();
+        feed.add(0, Click.at("a", 1, 10));
+        edited.start("s", sink, NIGHTLY).await();
+
+        assertThat(sink.records()).contains(new Pair<>("a", 12L), new Pair<>("a", 20L));
+    }
+
+    private RecordStream<Long> sumsBy(Operation1<Click, String> key) {
+        return clicks(feed).keyBy(key).reduce(DAY, Click::cents, Long::sum).map(Pair::second);
+    }
+
+    @Test
+    void aChangedKeyFunctionIsRefusedUntilThatVeryChangeIsAccepted() {
+        sumsBy(Lambdas.USER).start("s", sink, NIGHTLY).await();
+        feed.add(0, Click.at("a", 1, 10));
+        RecordStream<Long> stripped = sumsBy(Lambdas.STRIPPED_USER);
+
+        String refusal =
+                catchThrowable(() -> stripped.start("s", sink, NIGHTLY)).getMessage();
+        StreamOptions accepting =
+                NIGHTLY.acceptingKeyChange(refusal.replaceAll(".*acceptingKeyChange\\(\"(\\w+).*", "$1"));
+        stripped.start("s", sink, accepting).await();
+        sumsBy(Lambdas.STRIPPED_USER_AGAIN).start("s", sink, NIGHTLY).await();
+
+        assertThat(refusal).contains("the key function", "has changed");
+        assertThat(sink.records()).containsExactly(1L, 11L);
+        assertThatThrownBy(() -> sumsBy(Lambdas.DOUBLE_USER).start("s", sink, accepting))
+                .hasMessageContaining("the key function");
     }
 
     private String warningsOfKey(Operation1<Click, Pair<String, List<Object>>> key, long millis) {
         feed.add(0, Click.at("a", millis, 1));
         return Warnings.during(() -> clicks(feed)
-                .keyBy(key)
-                .reduce(DAY, Click::cents, Long::sum)
+                .map(key)
+                .keyBy(pair -> pair)
+                .reduce(DAY, _ -> 1L, Long::sum)
                 .start("s", sink, NIGHTLY)
                 .await());
     }

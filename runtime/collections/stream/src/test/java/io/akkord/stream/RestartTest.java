@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Streams that are paused, resumed, run each night, or started with another program. */
 public class RestartTest extends StreamFixture {
-    private static final StreamOptions NIGHTLY = StreamOptions.DEFAULT.availableNow();
+    private static final StreamOptions NIGHTLY = TOLERANT.availableNow();
     private static final Duration DAY = Duration.ofDays(1);
     private static final AtomicInteger OUTAGES = new AtomicInteger();
 
@@ -52,7 +52,7 @@ public class RestartTest extends StreamFixture {
 
     @Test
     void whatWasWrittenBeforeAPauseIsNotReadAgain() {
-        StreamHandle stream = runningSums(clicks(feed)).start("s", sink);
+        StreamHandle stream = runningSums(clicks(feed)).start("s", sink, TOLERANT);
         feed.add(0, Click.at("a", 1, 2));
         pass(1);
         stream.pause();
@@ -65,7 +65,7 @@ public class RestartTest extends StreamFixture {
 
     @Test
     void aStreamWhoseProgramDiedWithinAPauseIsPausedAndCanBeResumed() {
-        StreamHandle stream = runningSums(clicks(feed)).start("s", sink);
+        StreamHandle stream = runningSums(clicks(feed)).start("s", sink, TOLERANT);
         feed.add(0, Click.at("a", 1, 2));
         pass(1);
         stream.pause();
@@ -84,7 +84,7 @@ public class RestartTest extends StreamFixture {
 
     @Test
     void anOperatorAcceptsOneLossAndKeepsTheState() {
-        StreamHandle stream = runningSums(clicks(feed)).start("s", sink);
+        StreamHandle stream = runningSums(clicks(feed)).start("s", sink, TOLERANT);
         feed.add(0, Click.at("a", 1, 2), Click.at("a", 2, 4)).content().firstKept = 2;
         assertThatThrownBy(stream::await).hasMessageContainingAll("the feed was trimmed", "--accept-data-loss");
 
@@ -117,7 +117,8 @@ public class RestartTest extends StreamFixture {
     @Test
     void aSourceAnOperatorAndASinkAreAddedWhileABatchIsInDoubt() {
         sink.failAfterNewBatch(true);
-        assertThatThrownBy(runningSums(clicks(feed)).start("s", sink)::await).hasMessageContaining("after its commit");
+        assertThatThrownBy(runningSums(clicks(feed)).start("s", sink, TOLERANT)::await)
+                .hasMessageContaining("after its commit");
         RecordStream<Click> both = clicks(Feed.of(Click.at("a", 5, 10))).union(clicks(feed));
         Kept second = Kept.fresh();
         runningSums(both)
@@ -140,21 +141,21 @@ public class RestartTest extends StreamFixture {
                 .withStateName("sums")
                 .reduce(DAY, Click::cents, Long::sum)
                 .map(pair -> -pair.second());
-        runningSums(clicks).start("s", sink);
-        assertThatThrownBy(() -> runningSums(clicks).union(runningSums(clicks)).start("s", sink))
+        runningSums(clicks).start("s", sink, TOLERANT);
+        assertThatThrownBy(() -> runningSums(clicks).union(runningSums(clicks)).start("s", sink, TOLERANT))
                 .hasMessageContaining("withStateName");
 
-        named.start("s", sink);
+        named.start("s", sink, TOLERANT);
         feed.add(0, Click.at("a", 1, 2));
-        runningSums(clicks).union(named).start("s", sink);
+        runningSums(clicks).union(named).start("s", sink, TOLERANT);
         assertThat(sink.records()).containsExactly(1L, 2L, -3L);
     }
 
     @Test
     void stateIsOnlyDroppedWhenTheProgramSaysSo() {
-        runningSums(clicks(feed)).start("s", sink);
+        runningSums(clicks(feed)).start("s", sink, TOLERANT);
         feed.add(0, Click.at("a", 1, 2));
-        assertThatThrownBy(() -> windowSums(clicks(feed), 10).start("s", sink))
+        assertThatThrownBy(() -> windowSums(clicks(feed), 10).start("s", sink, TOLERANT))
                 .hasMessageContaining("droppingUnusedState");
 
         windowSums(clicks(feed), 10)
@@ -166,22 +167,22 @@ public class RestartTest extends StreamFixture {
     @Test
     void anotherTypeOfKeyValueOrStateIsRefusedAndTheStreamRunsOn() {
         RecordStream<Click> clicks = clicks(feed);
-        StreamHandle sums = runningSums(clicks).start("sums", sink);
+        StreamHandle sums = runningSums(clicks).start("sums", sink, TOLERANT);
         clicks.keyBy(Click::user)
                 .<Long, Long>mapWithState(DAY, (sum, click) -> new Pair<>(sum.orElse(0L) + 1, null))
-                .start("state", sink);
+                .start("state", sink, TOLERANT);
 
         assertThatThrownBy(() -> clicks.keyBy(Click::cents)
                         .reduce(DAY, Click::cents, Long::sum)
-                        .start("sums", sink))
+                        .start("sums", sink, TOLERANT))
                 .hasMessageContaining("a stored key is a java.lang.String, but the program now has java.lang.Long");
         assertThatThrownBy(() -> clicks.keyBy(Click::user)
                         .<Double>reduce(DAY, click -> 1.0, Double::sum)
-                        .start("sums", sink))
+                        .start("sums", sink, TOLERANT))
                 .hasMessageContaining("a stored value is a java.lang.Long");
         assertThatThrownBy(() -> clicks.keyBy(Click::user)
                         .<Double, Long>mapWithState(DAY, (sum, click) -> new Pair<>(sum.orElse(0.0) + 1, null))
-                        .start("state", sink))
+                        .start("state", sink, TOLERANT))
                 .hasMessageContaining("the stored state is a java.lang.Long");
         assertThat(sums.status().state()).isEqualTo(StreamStatus.State.RUNNING);
     }
@@ -192,13 +193,13 @@ public class RestartTest extends StreamFixture {
                 .keyBy(click -> List.of(7))
                 .reduce(DAY, Click::cents, Long::sum)
                 .map(Pair::second)
-                .start("s", sink);
+                .start("s", sink, TOLERANT);
         feed.add(0, Click.at("a", 1, 2));
         clicks(feed)
                 .keyBy(click -> List.of(7L))
                 .reduce(DAY, Click::cents, Long::sum)
                 .map(Pair::second)
-                .start("s", sink);
+                .start("s", sink, TOLERANT);
 
         assertThat(sink.records()).containsExactly(1L, 3L);
     }

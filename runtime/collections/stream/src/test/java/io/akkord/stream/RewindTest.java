@@ -3,7 +3,7 @@ package io.akkord.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.storage.internal.testkit.Warnings;
+import io.akkord.bag.Bags;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.file.Folder;
 import io.akkord.stream.file.JsonFiles;
@@ -110,7 +110,7 @@ public class RewindTest extends StreamFixture {
                         folder("few", List.of(List.of(Click.at("a", 5_000, 1), Click.at("a", 60_000, 2)))),
                         Windows.tumbling(Duration.ofSeconds(10)))
                 .map(Window::value);
-        StreamHandle stream = sums.start("few", Kept.fresh());
+        StreamHandle stream = sums.start("few", Kept.fresh(), TOLERANT);
         Files.writeString(
                 directory.resolve("few/1.jsonl"), Click.at("a", 6_000, 40).json());
         cluster.advance(Duration.ofSeconds(15));
@@ -134,7 +134,7 @@ public class RewindTest extends StreamFixture {
         Kept sink = Kept.fresh();
         assertThatThrownBy(() -> sums.rewind("sums", Instant.EPOCH, sink, OPTIONS))
                 .hasMessageContaining("nothing to rewind");
-        StreamHandle stream = sums.start("sums", sink, StreamOptions.DEFAULT.every(Duration.ofMinutes(10)));
+        StreamHandle stream = sums.start("sums", sink, TOLERANT.every(Duration.ofMinutes(10)));
         cluster.advance(Duration.ofMinutes(30));
 
         assertThatThrownBy(() -> sums.rewind("sums", Instant.ofEpochSecond(2_000), sink, OPTIONS))
@@ -152,11 +152,22 @@ public class RewindTest extends StreamFixture {
     }
 
     @Test
-    void aRewindIntoASinkThatOnlyAppendsWarnsOfRepeatedRows() {
-        StreamHandle stream = windowSums(clicks(Feed.of(Click.at("a", 0, 1), Click.at("a", 5_000, 2))), 1_000)
-                .start("appending", JsonFiles.in(directory.resolve("out").toString()), TO_THE_END);
+    void aRewindIntoASinkThatOnlyAppendsNeedsAnEmptySinkOrAnAcceptance() {
+        String out = directory.resolve("out").toString();
+        String other = directory.resolve("other").toString();
+        RecordStream<Long> sums = windowSums(clicks(Feed.of(Click.at("a", 0, 1), Click.at("a", 5_000, 2))), 1_000);
+        StreamHandle stream = sums.start("appending", JsonFiles.in(out), TO_THE_END);
         stream.await();
 
-        assertThat(Warnings.during(() -> stream.rewind(Instant.EPOCH))).containsOnlyOnce("only appends");
+        assertThatThrownBy(() -> stream.rewind(Instant.EPOCH))
+                .hasMessageContainingAll("only appends", "rewindAcceptingDuplicates");
+        assertThatThrownBy(() -> sums.rewind("appending", Instant.EPOCH, JsonFiles.in(out), TO_THE_END))
+                .hasMessageContaining("only appends");
+        sums.rewind("appending", Instant.EPOCH, JsonFiles.in(other), TO_THE_END).await();
+        stream.rewindAcceptingDuplicates(Instant.EPOCH);
+        stream.await();
+
+        assertThat(Bags.in(session).lines(out).toList()).containsExactly("1", "2");
+        assertThat(Bags.in(session).lines(other).toList()).containsExactly("1", "2", "1", "2");
     }
 }

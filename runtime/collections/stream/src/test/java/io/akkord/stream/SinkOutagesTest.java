@@ -96,7 +96,7 @@ public class SinkOutagesTest extends StreamFixture {
     void aDeployWhileOneSinkIsAwayLosesNoRecord() {
         send(100);
         review.content().isAway = true;
-        route(50, StreamOptions.DEFAULT);
+        route(50, TOLERANT);
         pass(30);
         assertThat(streams.attach("s").status().written()).isEqualTo(50);
 
@@ -111,7 +111,7 @@ public class SinkOutagesTest extends StreamFixture {
     @Test
     void aSinkThatIsAwayHoldsUpTheOthersOnlyAtTheLimitAndTheLagKeepsGrowing() {
         review.content().isAway = true;
-        StreamHandle stream = copy(StreamOptions.DEFAULT.withOutboxLimit(30, 1 << 20));
+        StreamHandle stream = copy(TOLERANT.withOutboxLimit(30, 1 << 20));
         sendEachSecond(20);
         assertThat(approved.records()).hasSize(20);
 
@@ -131,7 +131,7 @@ public class SinkOutagesTest extends StreamFixture {
     @Test
     void aSlowSinkFallsBehindTheOthersAndCatchesUp() {
         review.content().delay = Duration.ofSeconds(3);
-        copy(StreamOptions.DEFAULT);
+        copy(TOLERANT);
         sendEachSecond(60);
         assertThat(approved.records()).hasSizeGreaterThan(55);
         assertThat(review.records()).hasSizeLessThan(40);
@@ -166,7 +166,7 @@ public class SinkOutagesTest extends StreamFixture {
     void aSinkWhoseCallsTakeLongerThanTheBatchIntervalCatchesUpAfterAnOutage() {
         approved.content().delay = Duration.ofMillis(400);
         approved.content().isAway = true;
-        cents().start("s", approved);
+        cents().start("s", approved, TOLERANT);
         for (int tick = 0; tick < 250; tick++) {
             approved.content().isAway = tick < 15;
             send(1);
@@ -179,7 +179,7 @@ public class SinkOutagesTest extends StreamFixture {
     @Test
     void aSinkThatKeepsUpAgainHasNoBacklogAtTheEndOfARoundUnderSteadyTraffic() {
         approved.content().delay = Duration.ofMillis(250);
-        StreamHandle stream = cents().start("s", approved);
+        StreamHandle stream = cents().start("s", approved, TOLERANT);
         List<Long> lags = new ArrayList<>();
         for (int tick = 0; tick < 250; tick++) {
             approved.content().isAway = tick < 3;
@@ -214,9 +214,7 @@ public class SinkOutagesTest extends StreamFixture {
         Target blind = review;
         RecordStream<Long> all = cents();
         StreamHandle stream = all.start(
-                "s",
-                new Collecting(approved, 100, Duration.ofSeconds(20)),
-                StreamOptions.DEFAULT.withSink("blind", all, blind));
+                "s", new Collecting(approved, 100, Duration.ofSeconds(20)), TOLERANT.withSink("blind", all, blind));
         approved.content().isAway = false;
         sendEachSecond(25);
         assertThatThrownBy(stream::await).hasMessageContaining("already has batch 3");
@@ -233,10 +231,10 @@ public class SinkOutagesTest extends StreamFixture {
     void aProgramWithoutTheSinkForWhichRecordsWaitIsRefusedUnlessItDropsThem() {
         send(3);
         review.content().isAway = true;
-        copy(StreamOptions.DEFAULT);
+        copy(TOLERANT);
         pass(5);
 
-        assertThatThrownBy(() -> cents().start("s", approved))
+        assertThatThrownBy(() -> cents().start("s", approved, TOLERANT))
                 .hasMessageContainingAll("the sink review has not accepted 3 records", "droppingUnusedState");
         assertThat(cents().start("s", approved, TO_THE_END.droppingUnusedState())
                         .await()
@@ -247,7 +245,7 @@ public class SinkOutagesTest extends StreamFixture {
     @Test
     void aRewindThatWouldSkipUndeliveredRecordsIsRefused() {
         sendEachSecond(1);
-        StreamHandle stream = cents().start("s", approved);
+        StreamHandle stream = cents().start("s", approved, TOLERANT);
         approved.content().isAway = true;
         sendEachSecond(5);
 
@@ -258,7 +256,7 @@ public class SinkOutagesTest extends StreamFixture {
     @Test
     void aSourceThatIsAwayForHoursIsReadWhenItReturns() {
         feed.content().isAway = true;
-        StreamHandle stream = cents().start("s", approved);
+        StreamHandle stream = cents().start("s", approved, TOLERANT);
         cluster.advance(Duration.ofMinutes(200));
         assertThat(stream.status().message().orElseThrow()).contains("the feed is away");
 
@@ -272,7 +270,7 @@ public class SinkOutagesTest extends StreamFixture {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSinkThatHasGoneBackFailsTheStreamUntilTheLossIsAccepted(boolean isPlainClass) {
-        StreamHandle stream = cents().start("s", isPlainClass ? new Plain(approved) : approved);
+        StreamHandle stream = cents().start("s", isPlainClass ? new Plain(approved) : approved, TOLERANT);
         sendEachSecond(2);
         approved.content().batches.pollLastEntry();
         sendEachSecond(1);
@@ -291,7 +289,7 @@ public class SinkOutagesTest extends StreamFixture {
     void thePiecesThatASinkMayHaveSeenKeepTheirBoundsWhenItsLimitChanges() {
         send(5);
         approved.content().losesAnswer = true;
-        cents().start("s", new Collecting(approved, 2, Duration.ZERO));
+        cents().start("s", new Collecting(approved, 2, Duration.ZERO), TOLERANT);
         approved.content().isAway = true;
         send(4);
         pass(5);
@@ -306,7 +304,7 @@ public class SinkOutagesTest extends StreamFixture {
 
     @Test
     void aSinkWithAnIntervalGetsManyBatchesAtOnceAndTheLastOnesWithoutNewInput() {
-        StreamHandle stream = cents().start("s", new Collecting(approved, 1_000, Duration.ofSeconds(30)));
+        StreamHandle stream = cents().start("s", new Collecting(approved, 1_000, Duration.ofSeconds(30)), TOLERANT);
         sendEachSecond(70);
         assertThat(stream.status().lag()).isZero();
         pass(50);
@@ -322,7 +320,7 @@ public class SinkOutagesTest extends StreamFixture {
         Target dead = Target.fresh();
         approved.content().rejects = review.content().rejects = cents -> (Long) cents % 7 == 0;
         StreamOptions options =
-                StreamOptions.DEFAULT.skippingPoison().withDeadLetterSink(dead).withOutboxLimit(8, 1 << 20);
+                TOLERANT.skippingPoison().withDeadLetterSink(dead).withOutboxLimit(8, 1 << 20);
         route(0, options);
         for (int step = 0; step < 40; step++) {
             Target.Content target =
@@ -350,7 +348,7 @@ public class SinkOutagesTest extends StreamFixture {
 
     @Test
     void deletingAStreamWarnsOfTheRecordsThatASinkHasNotAccepted() {
-        StreamHandle stream = clicks(feed).start("deleted", approved);
+        StreamHandle stream = clicks(feed).start("deleted", approved, TOLERANT);
         sendEachSecond(1);
         approved.content().isAway = true;
         sendEachSecond(2);

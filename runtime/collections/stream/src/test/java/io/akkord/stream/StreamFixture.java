@@ -75,7 +75,11 @@ public abstract class StreamFixture {
         }
     }
 
-    static final StreamOptions TO_THE_END = StreamOptions.DEFAULT.untilEnd();
+    /** Follows the watermark even over complete input, and goes on after a record that is behind it. */
+    public static final StreamOptions TOLERANT =
+            StreamOptions.DEFAULT.droppingLate().acceptingDisorder().usingWatermarks();
+
+    static final StreamOptions TO_THE_END = TOLERANT.untilEnd();
 
     final InlineCluster cluster = new InlineCluster(
             EventLoop.inVirtualTime(Instant.parse("2020-01-01T00:00:00Z")),

@@ -54,7 +54,7 @@ public class WholeFileStreamsTest extends StreamFixture {
             write("photo" + run, run, run);
             streams.files(source())
                     .map(file -> file.bytes().length)
-                    .start("sizes", JsonFiles.in(directory + "/out"), StreamOptions.DEFAULT.availableNow())
+                    .start("sizes", JsonFiles.in(directory + "/out"), TOLERANT.availableNow())
                     .await();
             assertThat(Bags.in(session).lines(directory + "/out").count()).isEqualTo(run);
         }
@@ -65,7 +65,7 @@ public class WholeFileStreamsTest extends StreamFixture {
         write("photo", 1, 1);
         StreamHandle stream = streams.files(source())
                 .map(file -> file.bytes().length)
-                .start("sizes", JsonFiles.in(directory + "/"), StreamOptions.DEFAULT.availableNow());
+                .start("sizes", JsonFiles.in(directory + "/"), TOLERANT.availableNow());
         assertThatThrownBy(() -> {
                     stream.await();
                     stream.resume();
@@ -77,7 +77,7 @@ public class WholeFileStreamsTest extends StreamFixture {
     @Test
     void windowsCloseWhileFilesKeepArrivingAndWaitForAFileThatIsOvertaken() throws Exception {
         Kept sink = Kept.fresh();
-        windowSums(arrivals(), 8_000).start("counts", sink, StreamOptions.DEFAULT.every(Duration.ofSeconds(4)));
+        windowSums(arrivals(), 8_000).start("counts", sink, TOLERANT.every(Duration.ofSeconds(4)));
         for (int second = 0; second < 88; second += 4) {
             write("photo" + second, second, second == 8 ? 4096 : 1);
             pass(4);
@@ -110,8 +110,9 @@ public class WholeFileStreamsTest extends StreamFixture {
         write("a", 10, 1);
         write("b", 100, 1);
         Kept sink = Kept.fresh();
-        StreamHandle stream =
-                arrivals().map(click -> click.time().getEpochSecond()).start("times", sink);
+        StreamHandle stream = arrivals()
+                .map(click -> click.time().getEpochSecond())
+                .start("times", sink, TOLERANT.acceptingRepeatedFiles());
         pass(10);
         write("a", 200, 2);
         pass(10);
@@ -124,5 +125,27 @@ public class WholeFileStreamsTest extends StreamFixture {
                     stream.await();
                 })
                 .hasMessageContaining("the rewind needs it as it was");
+    }
+
+    @Test
+    void aRenamedFileThatWasReadFailsTheStreamUntilItIsAccepted() throws IOException {
+        Path in = Files.createDirectories(directory.resolve("copied"));
+        Files.writeString(in.resolve("a"), "the same");
+        RecordStream<Integer> sizes =
+                streams.files(Folder.of(in.toString()).wholeFiles()).map(file -> file.bytes().length);
+        Kept kept = Kept.fresh();
+        StreamOptions nightly = StreamOptions.DEFAULT.availableNow();
+        sizes.start("copies", kept, nightly).await();
+        Files.move(in.resolve("a"), in.resolve("b"));
+
+        StreamHandle stream = sizes.start("copies", kept, nightly.acceptingDataLoss());
+        assertThatThrownBy(stream::await)
+                .hasMessageContainingAll("b seems to be a renamed or copied", "acceptingRepeatedFiles");
+        stream.resumeAcceptingDataLoss();
+        stream.await();
+        Files.move(in.resolve("b"), in.resolve("c"));
+        sizes.start("copies", kept, nightly.acceptingRepeatedFiles()).await();
+
+        assertThat(kept.records()).containsExactly(8, 8, 8);
     }
 }

@@ -48,7 +48,7 @@ public record WindowModel(int size, int slide, int lateness, int disorder, List<
     }
 
     StreamOptions options() {
-        return StreamOptions.DEFAULT.withMaxOutOfOrderness(Duration.ofMillis(disorder));
+        return StreamFixture.TOLERANT.withMaxOutOfOrderness(Duration.ofMillis(disorder));
     }
 
     /** Adds the clicks between two indexes of each split. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 public class WindowUpdatesTest extends StreamFixture {
     private static final Windows MINUTES = Windows.tumbling(Duration.ofMinutes(1));
     private static final Windows KEPT = MINUTES.withAllowedLateness(Duration.ofMinutes(10));
-    private static final StreamOptions NIGHTLY = StreamOptions.DEFAULT.availableNow();
+    private static final StreamOptions NIGHTLY = TOLERANT.availableNow();
 
     private final Feed feed = Feed.fresh();
     private final Kept sink = Kept.fresh();
@@ -45,7 +45,7 @@ public class WindowUpdatesTest extends StreamFixture {
     @Test
     void aSplitThatWasIdleUpdatesItsWindows() {
         feed.add(0, at(1, 1), at(300, 2)).add(1, at(2, 10));
-        StreamHandle stream = sums(KEPT).start("idle", sink, StreamOptions.DEFAULT.withIdleness(Duration.ofSeconds(2)));
+        StreamHandle stream = sums(KEPT).start("idle", sink, TOLERANT.withIdleness(Duration.ofSeconds(2)));
         pass(5);
         feed.add(1, at(30, 100), at(70, 1_000));
         pass(15);
@@ -68,7 +68,7 @@ public class WindowUpdatesTest extends StreamFixture {
     void onlyChangedWindowsAreEmittedEarlyAndAtMostOncePerInterval() {
         Windows windows = Windows.sliding(Duration.ofMinutes(2), Duration.ofMinutes(1));
         feed.add(0, at(61, 1));
-        sums(windows.withEarlyResults(Duration.ofSeconds(4))).start("early", sink);
+        sums(windows.withEarlyResults(Duration.ofSeconds(4))).start("early", sink, TOLERANT);
         pass(2);
         feed.add(0, at(62, 2));
         pass(1);
@@ -143,7 +143,7 @@ public class WindowUpdatesTest extends StreamFixture {
         RecordStream<String> atOnce = results.inArrivalOrder().process((each, context) -> context.emit(show(each)));
         feed.add(0, at(1, 1));
         results.<Long, String>mapWithState(Duration.ofDays(1), (none, each) -> new Pair<>(1L, show(each)))
-                .start("chain", sink, StreamOptions.DEFAULT.withSink("unsorted", atOnce, unsorted));
+                .start("chain", sink, TOLERANT.withSink("unsorted", atOnce, unsorted));
         pass(3);
         assertThat(unsorted.records()).containsExactly("EARLY 0 1");
 
@@ -223,10 +223,10 @@ public class WindowUpdatesTest extends StreamFixture {
         var sums = clicks(feed).keyBy(Click::user).reduce(KEPT, Click::cents, Long::sum);
         var joined = sums.keyBy(Window::key).joinLatest(clicks(feed).keyBy(Click::user), Duration.ofDays(1));
 
-        assertThatThrownBy(() -> sums.start("s", files))
+        assertThatThrownBy(() -> sums.start("s", files, TOLERANT))
                 .hasMessageContaining("only appends")
                 .hasMessageContaining("reduceWithTiming");
-        assertThatThrownBy(() -> sums.start("s", new BatchingSink.Limited<>(files, 1)))
+        assertThatThrownBy(() -> sums.start("s", new BatchingSink.Limited<>(files, 1), TOLERANT))
                 .hasMessageContaining("only appends");
         assertThatThrownBy(() -> clicks(feed).start("s", Kept.fresh(), TO_THE_END.withSink("pairs", joined, files)))
                 .hasMessageContaining("the sink pairs only appends");

@@ -420,4 +420,9 @@ public final class BodySession implements Session, RuntimeSession, WorkflowSessi
     public long digest(Operation method, List<Object> arguments) {
         return RuntimeSession.of(outer()).digest(method, arguments);
     }
+
+    @Override
+    public long fingerprint(Operation function) {
+        return RuntimeSession.of(outer()).fingerprint(function);
+    }
 }

@@ -298,4 +298,9 @@ public abstract class ClientSession implements Session, RuntimeSession {
         arguments.forEach(argument -> call.bytes(encoder.value(argument, () -> "the argument")));
         return Sha256.prefix(call.toBytes());
     }
+
+    @Override
+    public long fingerprint(Operation function) {
+        return encoder().operation(function, Task.Kind.METHOD).fingerprint();
+    }
 }

@@ -14,13 +14,18 @@ import io.akkord.stream.internal.plan.Branch;
 import io.akkord.stream.internal.plan.Decoders;
 import io.akkord.stream.internal.plan.Head;
 import io.akkord.stream.internal.plan.Rules;
+import io.akkord.stream.internal.plan.TimeRules;
 import io.akkord.stream.internal.state.DeclaredTypes;
 import io.akkord.stream.value.StreamException;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Translates between pipelines and the programs of release 0.2. */
-final class LegacyPrograms {
+public final class LegacyPrograms {
+
+    /** What all streams up to release 0.4 do, beside {@code acceptingRepeatedFiles()}:
+     * {@code droppingLate().acceptingDisorder().trustingClocks().usingWatermarks()}. */
+    public static final TimeRules TIME_RULES = new TimeRules(TimeRules.Late.DROPPED, true, true, true);
 
     private LegacyPrograms() {}
 
@@ -30,7 +35,7 @@ final class LegacyPrograms {
                 .toList();
         return new Pipeline(
                 List.of(new Pipeline.Target(new Job.Output("", program.sink()), branches)),
-                Settings.of(program.rules()));
+                Settings.of(program.rules(), TIME_RULES));
     }
 
     /** Translates the operations that lead to the main sink. */

@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import io.akkord.legacy.stream.BlockingRestoreCheck;
 import io.akkord.legacy.stream.Delivery;
+import io.akkord.legacy.stream.LegacyPrograms;
 import io.akkord.legacy.stream.WriteTask;
 import io.akkord.legacy.text.GuessedText;
 import io.akkord.stream.internal.job.Edge;
@@ -24,8 +25,13 @@ final class StreamRecords {
     private static final String INTERNAL = "io.akkord.stream.internal.";
     private static final String ROUND = "io.akkord.stream.round.";
     private static final String ENCODING = "encoding";
+    private static final String TIME = "time";
+    private static final String REPLACES_TIMESTAMPS = "replacesTimestamps";
 
     static final Map<String, RecordChange> CHANGES = Map.ofEntries(
+            entry(INTERNAL + "job.Settings", gained(TIME, LegacyPrograms.TIME_RULES)),
+            entry("io.akkord.stream.kafka.TopicSink", gained(REPLACES_TIMESTAMPS, true)),
+            entry("io.akkord.stream.kafka.TopicRecordSink", gained(REPLACES_TIMESTAMPS, true)),
             entry(
                     "io.akkord.stream.file.Folder",
                     RecordChange.ofMembers(
@@ -73,6 +79,17 @@ final class StreamRecords {
                         .with(former, Optional.<Object>of(present.get(name)).filter(value -> !value.equals(absent))));
     }
 
+    /** What the stored record did without a choice has become one of several. */
+    private static RecordChange gained(String name, Object stored) {
+        return RecordChange.ofMembers(
+                record -> record.with(name, stored), present -> unlessStored(present, name, stored));
+    }
+
+    /** Another choice is kept as a member that is never absent, so that the record is not written in its former shape. */
+    private static OldRecord unlessStored(OldRecord present, String name, Object stored) {
+        return stored.equals(present.get(name)) ? present.without(name) : present.with(name, true);
+    }
+
     private static RecordChange renamed(String former, String name) {
         return RecordChange.ofMembers(
                 stored -> stored.without(former).with(name, stored.get(former)),
@@ -110,12 +127,14 @@ final class StreamRecords {
         List<Edge> edges = routing.get("edges");
         boolean hasPanes = routing.<Optional<?>>get("outbox").isPresent();
         return routing.without("outbox", "skipped")
+                .with(TIME, LegacyPrograms.TIME_RULES)
                 .with("edges", hasPanes ? edges.stream().map(Edge::withPanes).toList() : edges)
                 .with("skipIds", routing.<Optional<List<String>>>get("skipped").orElse(List.of()));
     }
 
     private static OldRecord writeRouting(OldRecord routing) {
-        return routing.without("skipIds")
+        return unlessStored(routing, TIME, LegacyPrograms.TIME_RULES)
+                .without("skipIds")
                 .with("outbox", Optional.of(true))
                 .with(
                         "skipped",

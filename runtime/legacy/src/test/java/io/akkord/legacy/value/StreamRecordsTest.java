@@ -11,17 +11,21 @@ import io.akkord.execution.value.OldValues.StoredRecord;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.legacy.Release;
 import io.akkord.legacy.stream.BlockingRestoreCheck;
+import io.akkord.legacy.stream.LegacyPrograms;
 import io.akkord.stream.StreamFixture;
 import io.akkord.stream.StreamOptions;
 import io.akkord.stream.StreamStatus;
 import io.akkord.stream.file.Folder;
 import io.akkord.stream.internal.job.Edge;
 import io.akkord.stream.internal.job.Layout;
+import io.akkord.stream.internal.job.Settings;
 import io.akkord.stream.internal.operator.FixedWindows;
 import io.akkord.stream.internal.operator.KeyedOperator;
 import io.akkord.stream.internal.operator.PanedWindows;
 import io.akkord.stream.internal.outbox.Outbox;
 import io.akkord.stream.internal.outbox.StoreTask;
+import io.akkord.stream.internal.plan.Rules;
+import io.akkord.stream.internal.plan.TimeRules;
 import io.akkord.stream.internal.round.Checkpoint;
 import io.akkord.stream.internal.state.DeclaredTypes;
 import io.akkord.stream.internal.state.Partition;
@@ -101,7 +105,7 @@ class StreamRecordsTest extends StreamFixture {
                                 0L,
                                 Optional.of(true),
                                 Optional.of(List.of("id"))),
-                        new Routing(List.of(), List.of(), 2, true, false, 0, List.of("id"))),
+                        new Routing(List.of(), List.of(), 2, true, false, 0, List.of("id"), LegacyPrograms.TIME_RULES)),
                 arguments(
                         stored(
                                 "internal.job.Layout$Node",
@@ -126,7 +130,8 @@ class StreamRecordsTest extends StreamFixture {
                                 0,
                                 60,
                                 Optional.empty(),
-                                Optional.of(8L))),
+                                Optional.of(8L),
+                                Optional.empty())),
                 arguments(
                         stored(
                                 "internal.outbox.StoreTask",
@@ -170,6 +175,18 @@ class StreamRecordsTest extends StreamFixture {
     void aRoundWithoutAnOutboxWaitsForItsSinksBeforeItPlans() {
         assertThat(read(stored("internal.task.RestoreCheck", 0xb3401577, "s-m", List.of(), false)))
                 .isInstanceOf(BlockingRestoreCheck.class);
+    }
+
+    @Test
+    void aStoredStreamGoesOnDroppingLateRecordsAndOnlyThatMeaningHasTheStoredForm() {
+        Rules rules = new Rules(2, 200, 0, 1, 1, true, false, Optional.empty());
+        StoredRecord stored =
+                stored("internal.job.Settings", 0xcf55c40b, rules, false, -1L, Settings.Losses.REFUSED, false);
+        Settings strict = Settings.of(rules, TimeRules.DEFAULT);
+
+        assertThat(read(stored)).isEqualTo(Settings.of(rules, new TimeRules(TimeRules.Late.DROPPED, true, true, true)));
+        assertThat(OF_04.encode(read(stored))).isEqualTo(OF_04.encode(stored));
+        assertThat(CODEC.decode(OF_04.encode(strict))).isEqualTo(strict);
     }
 
     @Test

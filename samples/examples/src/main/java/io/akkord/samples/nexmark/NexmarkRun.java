@@ -39,7 +39,9 @@ final class NexmarkRun {
         this.source = Folder.of(events().toString()).withBatchBytes(batchBytes);
         this.options = StreamOptions.DEFAULT
                 .withMaxOutOfOrderness(files.maxOutOfOrderness())
-                .untilEnd();
+                .untilEnd()
+                .usingWatermarks()
+                .failingOnLate();
     }
 
     Path events() {

@@ -7,7 +7,7 @@ import io.akkord.stream.connect.Source;
 import io.akkord.stream.file.LineBounds.LastLine;
 import io.akkord.stream.file.Memo.Kind;
 import io.akkord.stream.file.Tracking.Known;
-import io.akkord.stream.internal.StreamLog;
+import io.akkord.stream.internal.source.SourceSurvey;
 import io.akkord.stream.internal.source.SourceUse;
 import io.akkord.stream.internal.source.UntimedSurvey;
 import io.akkord.stream.value.StreamException;
@@ -145,7 +145,7 @@ final class FolderSurvey {
             splits.put(file, new Split(owner.split(), file, old, from));
         } else {
             if (owner.isUnreadCopy()) {
-                warnOfCopy(file, old.original());
+                reportCopy(file, old.original());
             }
             long start = old.content().start();
             Fingerprint content = start > 0 ? Fingerprint.of(file, start) : file.fingerprint();
@@ -159,12 +159,12 @@ final class FolderSurvey {
         }
     }
 
-    private void warnOfCopy(LogFile file, String originalSplit) {
+    private void reportCopy(LogFile file, String originalSplit) {
         known.stream()
                 .filter(each -> each.split().equals(originalSplit))
                 .findFirst()
-                .ifPresent(original -> StreamLog.warnOfSecondReading(
-                        file.url(), original.memo().name()));
+                .ifPresent(original ->
+                        SourceSurvey.copies(survey, file.url(), original.memo().name(), false));
     }
 
     /** Decides how long a last line without a line end is waited for. */
@@ -238,7 +238,12 @@ final class FolderSurvey {
                         ? objects.get(file.stamp())
                         : original.file().name();
                 if (equal != null) {
-                    StreamLog.warnOfSecondReading(file.url(), equal);
+                    SourceSurvey.copies(
+                            survey,
+                            file.url(),
+                            equal,
+                            original == null
+                                    && !names(List.copyOf(splits.keySet())).contains(equal));
                 }
                 Split split = new Split(entry.getValue(), file, examine(file, file.fingerprint(), Kind.NEW), 0);
                 add(split);

@@ -21,8 +21,9 @@ import java.util.Map;
  *     .map(file -> file.bytes().length);
  * }</pre>
  *
- * <p>Each file is a split, and its offsets count the versions of the file. A file is delivered again when its content or
- * modification time changes, and under its new name when it is renamed. Delivered files may be removed. A file that is
+ * <p>Each file is a split, and its offsets count the versions of the file. A delivered file that is renamed, or whose
+ * content or modification time changes, fails the stream. With {@link io.akkord.stream.StreamOptions#acceptingRepeatedFiles()},
+ * it is delivered again. Delivered files may be removed. A file that is
  * larger than an eighth of the worker's heap, or than 1 GiB, fails the stream.
  *
  * @param folder the directory, the selection of files, and the number of bytes per batch

@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +53,9 @@ final class WholeFilesSurvey {
     /** The names of delivered files by their {@link FileVersion#identity}. */
     private final Map<String, String> delivered = new HashMap<>();
 
+    /** The names of the known files that are no longer listed. */
+    private final Set<String> gone = new HashSet<>();
+
     WholeFilesSurvey(WholeFiles source, Source.Survey survey) {
         this.source = source;
         this.folder = source.folder();
@@ -78,6 +83,7 @@ final class WholeFilesSurvey {
         candidates.sort(Comparator.comparing((Candidate each) -> each.file().modified())
                 .thenComparing(each -> each.file().name()));
         requireNoOutput(candidates);
+        gone.addAll(unlisted.keySet());
         unlisted.values().stream()
                 .filter(last -> last.to() == last.end() && FileVersion.of(last).isSettled())
                 .forEach(last -> delivered.put(FileVersion.of(last).identity(), last.split()));
@@ -152,7 +158,7 @@ final class WholeFilesSurvey {
                 FileVersion version = each.version().settled();
                 if (taken > 0) {
                     version = version.read(each.file().url());
-                    warnIfRepeated(each, version);
+                    reportIfRepeated(each, version);
                 }
                 ranges.add(next(each.last(), taken, waiting, version.text()));
             } else {
@@ -163,16 +169,16 @@ final class WholeFilesSurvey {
         return ranges;
     }
 
-    private void warnIfRepeated(Candidate next, FileVersion version) {
+    private void reportIfRepeated(Candidate next, FileVersion version) {
         String url = next.file().url();
         String original = delivered.putIfAbsent(version.identity(), next.file().name());
         if (next.last().to() > 0) {
-            StreamLog.warn(
-                    url
-                            + " was delivered before, and is delivered again because its content or time has changed. If it was"
-                            + " still being copied, the first record was incomplete; let writers rename finished files, or raise withSettleTime.");
+            SourceSurvey.repeats(
+                    survey,
+                    url + " was delivered before, and its content or time has changed since. If it was"
+                            + " still being copied, the first record was incomplete; let writers rename finished files, or raise withSettleTime");
         } else if (original != null && version.size() > 0) {
-            StreamLog.warnOfSecondReading(url, original);
+            SourceSurvey.copies(survey, url, original, gone.contains(original));
         }
     }
 

@@ -9,7 +9,6 @@ import io.akkord.formats.json.JsonText;
 import io.akkord.storage.internal.store.AccessPoints;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.stream.internal.Frame;
-import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.value.StreamException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -143,8 +142,8 @@ public final class Inbox implements Closeable {
 
     /**
      * Appends an iterator's records one at a time, and blocks until the last record is on disk. Records are encoded as
-     * in {@link #append}, but the call is not atomic. A workflow records the first 50,000 of them, and its replay appends
-     * the others again with a warning.
+     * in {@link #append}, but the call is not atomic. A workflow records the first 50,000 of them, and its replay
+     * fails if there are more.
      */
     public void appendAll(Iterator<?> records) throws IOException {
         boolean isReplay = false;
@@ -152,9 +151,9 @@ public final class Inbox implements Closeable {
             isReplay = !storeUnlessReplayed(frameOf(List.of(records.next())), false);
         }
         if (isReplay && records.hasNext()) {
-            StreamLog.warn(
-                    "A replay appends all but the first " + MOST_RECORDED + " records of an iterator to the inbox "
-                            + folder + " again. Append them as lists, or in an effect.");
+            throw new IllegalStateException(
+                    "a replay would append all but the first " + MOST_RECORDED + " records of an iterator to the inbox "
+                            + folder + " again; append them as lists, or in an effect");
         }
         while (records.hasNext()) {
             store(frameOf(List.of(records.next())), false);
@@ -185,11 +184,11 @@ public final class Inbox implements Closeable {
             throw Objects.requireNonNull(e.getCause());
         }
         if (recorded != checksum) {
-            StreamLog.warn("A replay appends other records to the inbox " + folder + " than its earlier attempt, so the"
-                    + " inbox gets both. Take times and random values from the session, or append in an effect.");
-            store(frame, forces);
+            throw new IllegalStateException(
+                    "a replay would append other records to the inbox " + folder + " than its earlier attempt;"
+                            + " take times and random values from the session, or append in an effect");
         }
-        return isNew.get() || recorded != checksum;
+        return isNew.get();
     }
 
     private void store(byte[] frame, boolean forces) throws IOException {

@@ -16,11 +16,6 @@ public final class StreamLog {
         }
     }
 
-    public static void warnOfSecondReading(String file, String original) {
-        warn(file + " seems to be a renamed or copied " + original + ", and is read as new input, so its records may be"
-                + " duplicates. Keep such files outside the stream's selection.");
-    }
-
     /** Logs why a task will be tried again, and returns the failure for the caller to throw. */
     public static IOException outage(String what, IOException failure) {
         warn("A stream waits for " + what + ": " + failure);

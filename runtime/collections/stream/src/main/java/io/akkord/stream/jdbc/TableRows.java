@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -122,7 +123,7 @@ final class TableRows {
         SessionZone zone = new SessionZone(connection);
         for (Field field : fields.values()) {
             if (field.column().hidesInstants()) {
-                warnings.checkLocalTimes(field.column(), field.presentIn(latest), zone, needsUtc);
+                requireSingleInstants(field.column(), field.presentIn(latest), zone, needsUtc);
             }
         }
         if (sql.dialect() == Dialect.POSTGRESQL) {
@@ -133,6 +134,28 @@ final class TableRows {
             writeInUtc(latest);
         } else {
             write(latest);
+        }
+    }
+
+    /**
+     * Checks the values for a MariaDB or MySQL {@code TIMESTAMP}.
+     *
+     * @param isUtc whether the session will be set to UTC for the instants of the same batch
+     */
+    private static void requireSingleInstants(TargetColumn column, List<Object> values, SessionZone zone, boolean isUtc)
+            throws SQLException {
+        for (Object value : values) {
+            if (value instanceof LocalDateTime time
+                    && (isUtc ? zone.differsFromUtc(time) : zone.overlapAt(time).isPresent())) {
+                String subject = "the local time " + time + " for the TIMESTAMP column " + column.name();
+                if (isUtc) {
+                    throw new StreamException(
+                            subject + " would be stored as UTC instead of in the session's zone, because its"
+                                    + " batch also has instants; write only Instants");
+                }
+                throw new SQLDataException(
+                        subject + " occurs twice when the clocks go back; write an Instant instead", "22007");
+            }
         }
     }
 

@@ -5,8 +5,8 @@ import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
-import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.files.FileContent;
+import io.akkord.stream.internal.source.SourceSurvey;
 import io.akkord.stream.internal.source.UntimedSurvey;
 import io.akkord.stream.value.StreamException;
 import io.akkord.table.format.CsvOptions;
@@ -85,7 +85,7 @@ public record CsvFiles(String pattern, CsvOptions options) implements Source {
                     range.split(), new Range(range.split(), range.to(), range.to() + rows, range.end(), range.memo()));
             left -= rows;
             if (rows > 0 && range.to() == 0) {
-                warnIfCopied(range, read);
+                reportIfCopied(survey, range, read, files);
             }
         }
         // A file that is renamed before it has rested was not yet a delivery, and is no loss.
@@ -112,11 +112,17 @@ public record CsvFiles(String pattern, CsvOptions options) implements Source {
         return originals;
     }
 
-    private void warnIfCopied(Range first, Map<String, String> originals) {
+    private void reportIfCopied(Survey survey, Range first, Map<String, String> originals, List<StoredFile> files) {
         CsvFile.contentOf(first)
                 .map(content -> originals.putIfAbsent(content.checksum(), describe(first)))
                 .or(() -> Optional.ofNullable(originals.get(CsvFile.versionOf(first))))
-                .ifPresent(original -> StreamLog.warnOfSecondReading(describe(first), original));
+                .ifPresent(original -> SourceSurvey.copies(
+                        survey,
+                        describe(first),
+                        original,
+                        files.stream()
+                                .noneMatch(file ->
+                                        Location.of(file.url()).toString().equals(original))));
     }
 
     @Override

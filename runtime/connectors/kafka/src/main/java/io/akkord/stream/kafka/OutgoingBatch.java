@@ -3,7 +3,6 @@ package io.akkord.stream.kafka;
 import io.akkord.api.Operation1;
 import io.akkord.stream.connect.RejectedRecordsException;
 import io.akkord.stream.connect.StatefulSink;
-import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.sink.RecordEncoding;
 import io.akkord.stream.internal.time.Watermark;
 import io.akkord.stream.value.StreamException;
@@ -37,6 +36,7 @@ final class OutgoingBatch<T> {
     private final StatefulSink.Context context;
     private final List<? extends T> records;
     private final Operation1<? super T, TopicRecord> encoder;
+    private final boolean replacesTimestamps;
     private List<TopicRecord> encoded = List.of();
     private int first;
 
@@ -45,7 +45,12 @@ final class OutgoingBatch<T> {
 
     private long latest = Long.MAX_VALUE;
 
-    OutgoingBatch(StatefulSink.Context context, List<? extends T> records, Operation1<? super T, TopicRecord> encoder) {
+    OutgoingBatch(
+            StatefulSink.Context context,
+            List<? extends T> records,
+            Operation1<? super T, TopicRecord> encoder,
+            boolean replacesTimestamps) {
+        this.replacesTimestamps = replacesTimestamps;
         this.context = context;
         this.records = records;
         this.encoder = encoder;
@@ -148,6 +153,19 @@ final class OutgoingBatch<T> {
                 .findFirst();
     }
 
+    /** Throws unless the program has chosen the time of writing for such records. */
+    void requireReplaceable(String problem, String remedy) {
+        if (!replacesTimestamps) {
+            throw new StreamException(
+                    problem + "; " + remedy + ", or use Topic.replacingTimestamps() to give event times like"
+                            + " this one the time of writing");
+        }
+    }
+
+    boolean replacesTimestamps() {
+        return replacesTimestamps;
+    }
+
     /** Event times before this one give way to the time of writing. */
     void avoidEventTimesBefore(long millis) {
         earliest = Math.max(earliest, millis);
@@ -177,10 +195,9 @@ final class OutgoingBatch<T> {
         earliest = isEarly ? Math.max(earliest, low + DRIFT_MILLIS) : earliest;
         latest = Math.min(latest, high);
         if (get(refused).timestamp().isEmpty()) {
-            StreamLog.warn("A topic has refused the timestamp " + Instant.ofEpochMilli(millis)
-                    + ", so such records get the time of writing instead of"
-                    + " their event time. To keep it, raise the topic's message.timestamp."
-                    + (isEarly ? "before" : "after") + ".max.ms.");
+            requireReplaceable(
+                    "the topic has refused the event time " + Instant.ofEpochMilli(millis) + " as a timestamp",
+                    "raise its message.timestamp." + (isEarly ? "before" : "after") + ".max.ms and resume the stream");
         }
         Map<Integer, Exception> causes = new TreeMap<>();
         for (int index = from; index < size(); index++) {

@@ -31,8 +31,9 @@ import java.util.Optional;
  * @param brokers the Kafka cluster
  * @param topic the name of the topic
  * @param batchRecords the maximum number of records per batch, across all partitions
+ * @param replacesTimestamps see {@link #replacingTimestamps}
  */
-public record Topic(Brokers brokers, String topic, int batchRecords) implements Source {
+public record Topic(Brokers brokers, String topic, int batchRecords, boolean replacesTimestamps) implements Source {
 
     private static final long BATCH_BYTES = 16 << 20;
 
@@ -41,6 +42,11 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
         if (batchRecords < 1) {
             throw new IllegalArgumentException("the batch size must be at least 1 record, but is " + batchRecords);
         }
+    }
+
+    /** Creates a topic reference whose sinks keep event times. */
+    public Topic(Brokers brokers, String topic, int batchRecords) {
+        this(brokers, topic, batchRecords, false);
     }
 
     /**
@@ -59,7 +65,7 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
                             + " would keep; give them as host:9092, and put the credentials into the file"
                             + " passed to withSettings");
         }
-        return new Topic(new Brokers(servers, Optional.empty()), topic, 100_000);
+        return new Topic(new Brokers(servers, Optional.empty()), topic, 100_000, false);
     }
 
     /**
@@ -72,7 +78,11 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
      * @param file the path of a properties file that exists on every worker
      */
     public Topic withSettings(String file) {
-        return new Topic(new Brokers(brokers.servers(), Optional.of(Storage.absolute(file))), topic, batchRecords);
+        return new Topic(
+                new Brokers(brokers.servers(), Optional.of(Storage.absolute(file))),
+                topic,
+                batchRecords,
+                replacesTimestamps);
     }
 
     /**
@@ -85,7 +95,15 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
      * @throws IllegalArgumentException if the limit is not positive
      */
     public Topic withBatchRecords(int records) {
-        return new Topic(brokers, topic, records);
+        return new Topic(brokers, topic, records, replacesTimestamps);
+    }
+
+    /**
+     * Returns a copy whose sinks use the time of writing in place of an event time that the topic would refuse or soon
+     * delete. By default, such an event time fails the stream.
+     */
+    public Topic replacingTimestamps() {
+        return new Topic(brokers, topic, batchRecords, true);
     }
 
     /**
@@ -148,7 +166,7 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
      * @param encoder converts a stream record to a Kafka record, and must not return null
      */
     public <T> Sink<T> records(Operation1<? super T, TopicRecord> encoder) {
-        return new TopicRecordSink<>(brokers, topic, Portable.of(encoder));
+        return new TopicRecordSink<>(brokers, topic, Portable.of(encoder), replacesTimestamps);
     }
 
     /**
@@ -156,8 +174,8 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
      * {@code isolation.level=read_committed} see each record exactly once. A batch is one transaction unless the brokers
      * are too slow for that.
      *
-     * <p>Keys are encoded as UTF-8. The Kafka timestamp is the record's event time, or the time of writing if the topic
-     * does not accept the event time. Each transaction also stores the sink's position as a consumer group offset, so
+     * <p>Keys are encoded as UTF-8. The Kafka timestamp is the record's event time. If the topic cannot keep that, the stream fails, unless
+     * you call {@link #replacingTimestamps}. Each transaction also stores the sink's position as a consumer group offset, so
      * records that are repeated after a crash are skipped. For access control lists, the group name and the
      * transactional ID both start with {@code akkord-} followed by the stream's name.
      *
@@ -168,7 +186,7 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
      * @see #records
      */
     public <T> Sink<T> json(Operation1<? super T, String> key) {
-        return new TopicSink<>(brokers, topic, Portable.of(key));
+        return new TopicSink<>(brokers, topic, Portable.of(key), replacesTimestamps);
     }
 
     /**
@@ -203,6 +221,12 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
     @Override
     public void requireKept(Range range, long records) throws Exception {
         source().requireKept(range, records);
+    }
+
+    /** Streams tell their sources apart by this text, so it has only what concerns reading. */
+    @Override
+    public String toString() {
+        return "Topic[brokers=" + brokers + ", topic=" + topic + ", batchRecords=" + batchRecords + "]";
     }
 
     private TopicSource source() {

@@ -6,6 +6,7 @@ import io.akkord.api.internal.Surroundings;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.RejectedRecordsException;
 import io.akkord.stream.connect.StatefulSink;
+import io.akkord.stream.internal.AppendingSink;
 import io.akkord.stream.internal.client.Clients;
 import io.akkord.stream.internal.sink.SelfCheckingSink;
 import java.io.IOException;
@@ -21,8 +22,9 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 
 /** Writes the records that a function returns. See {@link Topic#records}. Stored streams name this class. */
-record TopicRecordSink<T>(Brokers brokers, String topic, Portable<Operation1<? super T, TopicRecord>> encoder)
-        implements StatefulSink<T>, SelfCheckingSink {
+record TopicRecordSink<T>(
+        Brokers brokers, String topic, Portable<Operation1<? super T, TopicRecord>> encoder, boolean replacesTimestamps)
+        implements StatefulSink<T>, AppendingSink, SelfCheckingSink {
 
     /** A commit returns before its offset is visible. The transaction of a writer that has died stays open for much longer. */
     private static final Duration VISIBILITY = Duration.ofSeconds(1);
@@ -56,6 +58,19 @@ record TopicRecordSink<T>(Brokers brokers, String topic, Portable<Operation1<? s
         }
     }
 
+    /** In a compacted topic, a record replaces the earlier one with its key. */
+    @Override
+    public boolean keepsRecords() throws IOException {
+        return TopicAdmin.use(brokers, topic, admin -> {
+            List<Integer> partitions =
+                    admin.describe("").map(TopicAdmin.Description::partitions).orElse(List.of());
+            TopicAdmin.Offsets earliest = admin.earliest(partitions);
+            TopicAdmin.Offsets ends = admin.ends(partitions);
+            return partitions.stream().anyMatch(each -> earliest.of(each) < ends.of(each))
+                    && !admin.settings().getOrDefault("cleanup.policy", "").contains("compact");
+        });
+    }
+
     /** A batch counts as soon as a part of it is written. */
     private static OptionalLong lastBatch(ConsumerGroup group) throws IOException, InterruptedException {
         Optional<Map<Integer, OffsetAndMetadata>> found = group.offsets(List.of(0), true);
@@ -73,7 +88,7 @@ record TopicRecordSink<T>(Brokers brokers, String topic, Portable<Operation1<? s
     }
 
     private String commit(Context context, List<? extends T> records) throws Exception {
-        OutgoingBatch<T> batch = new OutgoingBatch<>(context, records, encoder.get());
+        OutgoingBatch<T> batch = new OutgoingBatch<>(context, records, encoder.get(), replacesTimestamps);
         String id = idOf(context.batch().series());
         try {
             return Clients.use(

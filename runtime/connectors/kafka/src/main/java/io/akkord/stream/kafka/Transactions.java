@@ -52,7 +52,6 @@ final class Transactions implements AutoCloseable {
     private Counter counter = Counter.before(0);
     private long nextLimitsMillis;
     private boolean hasWarnedOfExpiry;
-    private boolean hasWarnedOf1970;
 
     Transactions(Brokers brokers, String topic, String id) throws IOException {
         this.brokers = brokers;
@@ -124,9 +123,11 @@ final class Transactions implements AutoCloseable {
             encodeWithPresentLimits(batch, position);
         }
         avoidExpiry(batch);
-        if (!hasWarnedOf1970) {
-            batch.eventTimeBefore1970().ifPresent(this::warnOf1970);
-        }
+        batch.eventTimeBefore1970()
+                .ifPresent(time -> batch.requireReplaceable(
+                        "the topic " + place.topic() + " cannot take the event time " + time
+                                + ", because Kafka has no timestamps before 1970",
+                        "set another one with TopicRecord.withTimestamp"));
         while (counter.batches() <= number) {
             try {
                 counter = producer.commit(batch, position, owner);
@@ -151,28 +152,27 @@ final class Transactions implements AutoCloseable {
     private void avoidExpiry(OutgoingBatch<?> batch) throws IOException {
         long now = System.currentTimeMillis();
         Instant oldest = batch.earliestTimestamp();
-        if (oldest.toEpochMilli() < limits.earliestKept(now) && now >= nextLimitsMillis) {
+        if (oldest.toEpochMilli() < limits.earliestKept(now)
+                && (now >= nextLimitsMillis || !batch.replacesTimestamps())) {
             limits = TopicLimits.read(brokers, place.topic());
             nextLimitsMillis = now + LIMITS_AGE.toMillis();
         }
         long kept = limits.earliestKept(now);
-        batch.avoidEventTimesBefore(kept);
-        if (oldest.toEpochMilli() < kept && !hasWarnedOfExpiry) {
-            hasWarnedOfExpiry = true;
-            StreamLog.warn(
-                    "The retention of the topic " + place.topic() + " would soon delete a record with the timestamp "
-                            + oldest
-                            + ". Such a record gets the time of writing instead of its event time, unless the encoder has set"
-                            + " its timestamp. To keep old timestamps, raise the topic's retention.ms, and let the sink read"
-                            + " the topic's configuration.");
+        if (oldest.toEpochMilli() < kept) {
+            batch.requireReplaceable(
+                    "the retention of the topic " + place.topic() + " would soon delete a record with the timestamp "
+                            + oldest,
+                    "raise the topic's retention.ms, let the sink read the topic's configuration, and resume the stream");
         }
-    }
-
-    private void warnOf1970(Instant time) {
-        hasWarnedOf1970 = true;
-        StreamLog.warn("Kafka has no timestamps before 1970, so a record with the event time " + time
-                + " gets the time of writing in the topic " + place.topic()
-                + ". If consumers need such event times, put them into the value or a header.");
+        batch.avoidEventTimesBefore(kept);
+        if (!hasWarnedOfExpiry
+                && oldest.toEpochMilli() < kept
+                && batch.earliestTimestamp().toEpochMilli() < kept) {
+            hasWarnedOfExpiry = true;
+            StreamLog.warn("The retention of the topic " + place.topic()
+                    + " will soon delete a record whose encoder has set the timestamp " + batch.earliestTimestamp()
+                    + ". To keep it, raise the topic's retention.ms.");
+        }
     }
 
     private void encodeWithPresentLimits(OutgoingBatch<?> batch, int position) throws IOException {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.StatefulSink;
 import io.akkord.stream.internal.client.SettingsFile;
@@ -120,7 +119,7 @@ class BrokersTest {
     }
 
     @Test
-    void anEventTimeThatATopicRefusesGivesWayWithAWarning() throws IOException {
+    void anEventTimeThatATopicRefusesGivesWayOnRequest() throws IOException {
         StatefulSink.Context context = new StatefulSink.Context(
                 new BatchId("s", 1),
                 Instant.EPOCH,
@@ -130,11 +129,11 @@ class BrokersTest {
                 List.of(Instant.ofEpochMilli(9_000)),
                 OptionalLong.empty());
         OutgoingBatch<String> batch =
-                new OutgoingBatch<>(context, List.of("a"), text -> TopicRecord.of(new byte[0], new byte[0]));
+                new OutgoingBatch<>(context, List.of("a"), text -> TopicRecord.of(new byte[0], new byte[0]), true);
         batch.encode(0, record -> {});
 
-        assertThat(Warnings.during(() -> batch.avoidTimestamp(0, new KafkaException("within [0, 5000]"), 0)))
-                .contains("message.timestamp.after.max.ms");
+        assertThat(batch.avoidTimestamp(0, new KafkaException("within [0, 5000]"), 0))
+                .isEmpty();
         assertThat(batch.timestamp(0)).isEmpty();
     }
 }

@@ -9,6 +9,7 @@ import io.akkord.api.internal.stream.StreamDetails;
 import io.akkord.legacy.stream.BlockingRestoreCheck;
 import io.akkord.legacy.stream.Delivery;
 import io.akkord.legacy.stream.DirectRounds;
+import io.akkord.legacy.stream.LegacyPrograms;
 import io.akkord.legacy.stream.WriteTask;
 import io.akkord.stream.internal.job.Edge;
 import io.akkord.stream.internal.job.Job;
@@ -107,7 +108,8 @@ public final class Release03 {
                 rules.ends() ? BatchPlan.Ending.DRAIN : bounded,
                 false,
                 List.of(),
-                new BlockingRestoreCheck(new RestoreCheck(write.outputs().series(), job.allOutputs(), false, 1)));
+                new BlockingRestoreCheck(new RestoreCheck(write.outputs().series(), job.allOutputs(), false, 1)),
+                false);
 
         Task<Offsets> offsets = BatchTasks.recorded(
                         Task.literal(new Recovery(start, origin, Optional.empty())), RoundKeys.ORIGIN)
@@ -162,7 +164,8 @@ public final class Release03 {
 
     private void read(Task<BatchPlan> plan) {
         job.stages(Stage.Read.class).forEach((stage, read) -> {
-            ReadTask reader = new ReadTask(layout.id(stage), read.head(), rules.aheadMillis(), false, routing(stage));
+            ReadTask reader =
+                    new ReadTask(layout.id(stage), read.head(), rules.aheadMillis(), false, routing(stage), 0);
             add(stage, index -> Task.combine(reader, plan, Task.literal(index), tables));
         });
     }
@@ -204,7 +207,8 @@ public final class Release03 {
                 rules.skipsPoison(),
                 false,
                 start.life().since(),
-                List.of());
+                List.of(),
+                LegacyPrograms.TIME_RULES);
     }
 
     private void add(int stage, IntFunction<Task<Parts<Object>>> ofPartition) {

@@ -235,6 +235,11 @@ public final class StreamCommand implements Runnable {
                 description = "Sets the event time to rewind to, with a UTC offset, such as 2026-03-02T09:00Z.")
         private Instant time = Instant.EPOCH;
 
+        @Option(
+                names = "--accept-duplicates",
+                description = "Rewinds even if a sink keeps the earlier results beside the new ones.")
+        private boolean acceptsDuplicates;
+
         Rewind(CommandContext context) {
             super(context);
         }
@@ -242,7 +247,11 @@ public final class StreamCommand implements Runnable {
         @Override
         int run(StreamHandle stream, ClusterAccess access) {
             sayIfWithoutWorker(access);
-            stream.rewind(time);
+            if (acceptsDuplicates) {
+                stream.rewindAcceptingDuplicates(time);
+            } else {
+                stream.rewind(time);
+            }
             return show(stream);
         }
     }

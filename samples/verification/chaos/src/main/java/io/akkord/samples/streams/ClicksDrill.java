@@ -39,8 +39,11 @@ final class ClicksDrill {
     private static final int WORKERS = 2;
 
     /** A broker that starts may serve one partition before another, which is not to be taken for idle. */
-    private static final StreamOptions OPTIONS =
-            StreamOptions.DEFAULT.withMaxOutOfOrderness(ClickMaker.DISORDER).withIdleness(Duration.ofHours(1));
+    private static final StreamOptions OPTIONS = StreamOptions.DEFAULT
+            .withMaxOutOfOrderness(ClickMaker.DISORDER)
+            .withIdleness(Duration.ofHours(1))
+            .droppingLate()
+            .usingWatermarks();
 
     /**
      * @param wrong windows in the sink that are missing, there twice, or not what the clicks add up to

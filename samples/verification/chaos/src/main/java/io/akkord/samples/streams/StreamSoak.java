@@ -118,6 +118,8 @@ final class StreamSoak {
         return StreamOptions.DEFAULT
                 .withMaxOutOfOrderness(Day.DISORDER)
                 .withIdleness(Day.DAY)
+                .droppingLate()
+                .usingWatermarks()
                 .skippingPoison()
                 .withParallelism(dice.nextInt(1, 4))
                 .every(Duration.ofMillis(dice.nextInt(100, 1_000)));

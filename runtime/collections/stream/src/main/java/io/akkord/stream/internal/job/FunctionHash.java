@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,20 +24,28 @@ import org.jspecify.annotations.Nullable;
  * record by its class and components, and both with the values that they have captured. A lambda counts only by these values, because a
  * recompilation may give its generated name to another lambda. Streams store these hashes, so they must never change.
  */
-final class FunctionHash {
+public final class FunctionHash {
 
-    private FunctionHash() {}
+    /** Leaves out the instructions of functions, so it recognizes a method reference whose method has been edited. */
+    static final FunctionHash BY_NAME = new FunctionHash(_ -> 0);
 
-    static long of(@Nullable Object part) {
+    private final ToLongFunction<Operation> code;
+
+    /** @param code is added to the hash of each function */
+    public FunctionHash(ToLongFunction<Operation> code) {
+        this.code = code;
+    }
+
+    long of(@Nullable Object part) {
         try {
-            return hash(part);
+            return hash(part) + (part instanceof Operation function ? code.applyAsLong(function) : 0);
         } catch (ReflectiveOperationException | InaccessibleObjectException | IllegalArgumentException unknown) {
             // Such a value does not help to tell operators apart.
             return 0;
         }
     }
 
-    private static long hash(@Nullable Object part) throws ReflectiveOperationException {
+    private long hash(@Nullable Object part) throws ReflectiveOperationException {
         return switch (part) {
             case Portable<?> function ->
                 Arrays.hashCode(ApiAccess.INSTANCE.nameOf(
@@ -44,7 +53,7 @@ final class FunctionHash {
                         own -> ByteBuffer.allocate(Long.BYTES).putLong(of(own)).array()));
             case Optional<?> optional -> of(optional.orElse(null));
             case List<?> parts ->
-                parts.stream().mapToLong(FunctionHash::of).reduce(1, (hash, next) -> StableHash.mix(hash + next));
+                parts.stream().mapToLong(this::of).reduce(1, (hash, next) -> StableHash.mix(hash + next));
             case Record record -> of(components(record));
             case null, default ->
                 part instanceof Operation && part.getClass().isSynthetic() ? ofLambda(part) : Keys.hash(part);
@@ -66,7 +75,7 @@ final class FunctionHash {
         return parts;
     }
 
-    private static long ofLambda(Object function) throws ReflectiveOperationException {
+    private long ofLambda(Object function) throws ReflectiveOperationException {
         Method describe = function.getClass().getDeclaredMethod("writeReplace");
         describe.setAccessible(true);
         if (!(describe.invoke(function) instanceof SerializedLambda compiled)) {

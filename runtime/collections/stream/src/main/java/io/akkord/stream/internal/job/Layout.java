@@ -1,7 +1,6 @@
 package io.akkord.stream.internal.job;
 
 import io.akkord.stream.internal.FileSink;
-import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.operator.KeyedOperator;
 import io.akkord.stream.internal.source.SourceUse;
 import io.akkord.stream.internal.state.DeclaredTypes;
@@ -42,7 +41,8 @@ public record Layout(List<Node> nodes, int nextId, boolean shares) {
             int settings,
             long latenessMillis,
             Optional<Long> horizon,
-            Optional<Long> functions) {
+            Optional<Long> functions,
+            Optional<Stage.Code> code) {
 
         /** Continues the node of the former program, whose watermark has reached a time. */
         public Node after(Optional<Node> former, long reached) {
@@ -50,7 +50,8 @@ public record Layout(List<Node> nodes, int nextId, boolean shares) {
             Optional<Long> known = former.flatMap(Node::horizon);
             Optional<Long> next =
                     latenessMillis > kept ? Optional.of(Math.max(known.orElse(Long.MIN_VALUE), reached - kept)) : known;
-            return new Node(id, shape, name, sources, declared, detail, settings, latenessMillis, next, functions);
+            return new Node(
+                    id, shape, name, sources, declared, detail, settings, latenessMillis, next, functions, code);
         }
 
         public List<Integer> allSources() {
@@ -103,17 +104,5 @@ public record Layout(List<Node> nodes, int nextId, boolean shares) {
      */
     public Layout matching(Job job) {
         return new StageMatching(this, job).layout();
-    }
-
-    /** Warns if the next program may have reordered operators whose state cannot be told apart. */
-    public void warnOfMatchesByOrder(String stream, Job job) {
-        List<String> similar = new StageMatching(this, job)
-                .matchedByOrder().stream().map(Node::describe).toList();
-        if (!similar.isEmpty()) {
-            StreamLog.warn(
-                    "Stream " + stream + " has matched the operators " + similar + " to their state only by their"
-                            + " order in the program. If that order has changed, they have swapped their state, and you must rewind the"
-                            + " stream. Otherwise keep the order, and name each operator with KeyedStream.withStateName.");
-        }
     }
 }

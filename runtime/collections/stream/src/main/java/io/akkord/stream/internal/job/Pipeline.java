@@ -5,7 +5,10 @@ import io.akkord.stream.internal.plan.Head;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** A program as a user has built it: for each sink, the trees of operations that lead to it. The main sink comes first. */
 public record Pipeline(List<Target> targets, Settings settings) {
@@ -14,7 +17,12 @@ public record Pipeline(List<Target> targets, Settings settings) {
 
     /** @param shares whether a source or operator that several branches use becomes one stage */
     public Job compile(boolean shares) {
-        Compiler compiler = new Compiler(shares, new ArrayList<>(), new IdentityHashMap<>());
+        return compile(shares, Optional.empty());
+    }
+
+    /** @param code gives each operator its {@link Stage.Code} */
+    public Job compile(boolean shares, Optional<FunctionHash> code) {
+        Compiler compiler = new Compiler(shares, code, new ArrayList<>(), new IdentityHashMap<>());
         for (int output = 0; output < targets.size(); output++) {
             for (Branch branch : targets.get(output).branches()) {
                 compiler.stageOf(branch.head()).edges().add(new Edge.ToSink(branch.steps(), output));
@@ -23,7 +31,8 @@ public record Pipeline(List<Target> targets, Settings settings) {
         return new Job(compiler.stages, targets.stream().map(Target::output).toList(), settings);
     }
 
-    private record Compiler(boolean shares, List<Stage> stages, IdentityHashMap<Head, Stage> known) {
+    private record Compiler(
+            boolean shares, Optional<FunctionHash> code, List<Stage> stages, IdentityHashMap<Head, Stage> known) {
 
         Stage stageOf(Head head) {
             Stage stage = shares ? known.get(head) : null;
@@ -41,14 +50,10 @@ public record Pipeline(List<Target> targets, Settings settings) {
             List<Stage> feeders = head.inputs().stream()
                     .map(input -> stageOf(input.branch().head()))
                     .toList();
-            // The order of a union does not matter.
-            long functions = FunctionHash.of(head.operator());
+
             for (int i = 0; i < feeders.size(); i++) {
                 Head.Input input = head.inputs().get(i);
-                Optional<Long> earlier =
-                        feeders.get(i) instanceof Stage.Keyed feeder ? feeder.functions() : Optional.empty();
-                functions += FunctionHash.of(
-                        List.of(earlier, input.branch().steps(), input.side(), input.key(), input.value()));
+
                 feeders.get(i)
                         .edges()
                         .add(new Edge.ToOperator(
@@ -61,7 +66,37 @@ public record Pipeline(List<Target> targets, Settings settings) {
                                 input.value()));
             }
             return new Stage.Keyed(
-                    head.operator(), head.name(), head.declared(), new ArrayList<>(), Optional.of(functions));
+                    head.operator(),
+                    head.name(),
+                    head.declared(),
+                    new ArrayList<>(),
+                    Optional.of(hash(FunctionHash.BY_NAME, head, feeders, Stage.Keyed::functions)),
+                    code.map(hash -> new Stage.Code(
+                            hash(hash, head, feeders, feeder -> feeder.code().map(Stage.Code::all)),
+                            keys(hash, head))));
+        }
+
+        /** The order of a union does not matter. */
+        static long hash(
+                FunctionHash hash,
+                Head.Operate head,
+                List<Stage> feeders,
+                Function<Stage.Keyed, Optional<Long>> ofFeeder) {
+            long sum = hash.of(head.operator());
+            for (int i = 0; i < feeders.size(); i++) {
+                Head.Input input = head.inputs().get(i);
+                Optional<Long> earlier =
+                        feeders.get(i) instanceof Stage.Keyed feeder ? ofFeeder.apply(feeder) : Optional.empty();
+                sum += hash.of(List.of(earlier, input.branch().steps(), input.side(), input.key(), input.value()));
+            }
+            return sum;
+        }
+
+        /** The inputs of one side have the same key function. */
+        static List<Long> keys(FunctionHash hash, Head.Operate head) {
+            Map<Integer, Long> bySide = new TreeMap<>();
+            head.inputs().forEach(input -> bySide.computeIfAbsent(input.side(), _ -> hash.of(input.key())));
+            return List.copyOf(bySide.values());
         }
     }
 }

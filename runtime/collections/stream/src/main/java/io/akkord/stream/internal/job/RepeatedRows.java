@@ -2,13 +2,14 @@ package io.akkord.stream.internal.job;
 
 import io.akkord.stream.connect.BatchingSink;
 import io.akkord.stream.connect.Sink;
+import io.akkord.stream.internal.AppendingSink;
 import io.akkord.stream.internal.FileSink;
 import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.operator.PanedWindows;
 import io.akkord.stream.internal.plan.Branch;
 import io.akkord.stream.internal.plan.Head;
 import io.akkord.stream.value.StreamException;
-import java.time.Instant;
+import java.io.IOException;
 
 /** Finds the sinks that only append, and that would get a result which is meant to replace an earlier one. */
 public final class RepeatedRows {
@@ -37,14 +38,14 @@ public final class RepeatedRows {
         }
     }
 
-    public static void warnOfRewind(String stream, Instant time, Job job) {
-        job.outputs().stream()
-                .filter(output -> onlyAppends(output.sink()))
-                .forEach(
-                        output -> StreamLog.warn(
-                                "Stream " + stream + " writes its results from " + time + " on again, and "
-                                        + Job.Output.describe(output.name())
-                                        + " only appends. If it still has the earlier results, remove them, or sums over it count records twice."));
+    /** Refuses a rewind into a sink that would keep the earlier results beside the new ones. It runs on a worker. */
+    public static boolean requireEmpty(Job.Output output) throws IOException {
+        if (output.sink() instanceof AppendingSink sink && sink.keepsRecords()) {
+            throw new StreamException(Job.Output.describe(output.name())
+                    + " only appends and is not empty, so it would have results twice. Empty it, rewind into a new sink, or"
+                    + " use rewindAcceptingDuplicates, which is --accept-duplicates on the command line");
+        }
+        return true;
     }
 
     private static boolean onlyAppends(Sink<?> sink) {

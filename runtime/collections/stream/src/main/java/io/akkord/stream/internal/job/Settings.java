@@ -1,6 +1,8 @@
 package io.akkord.stream.internal.job;
 
 import io.akkord.stream.internal.plan.Rules;
+import io.akkord.stream.internal.plan.TimeRules;
+import io.akkord.stream.internal.source.BatchPlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,6 +11,7 @@ import java.util.stream.Stream;
  * The options of a stream, as {@code StreamOptions} describes them.
  *
  * @param maxLagMillis is negative if the watermark does not follow the clock
+ * @param acceptedKeys the identifier of the changed key functions that may continue the state
  * @param skipped the identifiers of the records that an operator has skipped since the program was started
  */
 public record Settings(
@@ -18,7 +21,10 @@ public record Settings(
         Losses losses,
         boolean dropsUnusedState,
         Optional<OutboxLimit> outboxLimit,
-        Optional<List<String>> skipped) {
+        Optional<List<String>> skipped,
+        TimeRules time,
+        Optional<String> acceptedKeys,
+        boolean refusesRepeatedFiles) {
 
     /** How much may wait for one sink before the stream stops reading. */
     public record OutboxLimit(int batches, long bytes) {
@@ -35,8 +41,27 @@ public record Settings(
         ACCEPTED_BY_BOTH
     }
 
-    public static Settings of(Rules rules) {
-        return new Settings(rules, false, -1, Losses.REFUSED, false, Optional.empty(), Optional.empty());
+    public static Settings of(Rules rules, TimeRules time) {
+        return new Settings(
+                rules,
+                false,
+                -1,
+                Losses.REFUSED,
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                time,
+                Optional.empty(),
+                false);
+    }
+
+    /** Whether the input is complete, and the watermark waits for its end. */
+    public boolean waitsForEnd() {
+        return rules.ends() && !time.usesWatermarks();
+    }
+
+    public long outOfOrderMillis() {
+        return waitsForEnd() ? BatchPlan.UNBOUNDED : rules.latenessMillis();
     }
 
     public int parallelism() {
@@ -58,7 +83,17 @@ public record Settings(
             case REFUSED, ACCEPTED_ONCE -> accepts ? Losses.ACCEPTED_ONCE : Losses.REFUSED;
             case ACCEPTED, ACCEPTED_BY_BOTH -> accepts ? Losses.ACCEPTED_BY_BOTH : Losses.ACCEPTED;
         };
-        return new Settings(rules, availableNow, maxLagMillis, changed, dropsUnusedState, outboxLimit, skipped);
+        return new Settings(
+                rules,
+                availableNow,
+                maxLagMillis,
+                changed,
+                dropsUnusedState,
+                outboxLimit,
+                skipped,
+                time,
+                acceptedKeys,
+                refusesRepeatedFiles);
     }
 
     public List<String> skipIds() {
@@ -68,6 +103,16 @@ public record Settings(
     public Settings skipping(String id) {
         List<String> all =
                 Stream.concat(skipIds().stream(), Stream.of(id)).distinct().toList();
-        return new Settings(rules, availableNow, maxLagMillis, losses, dropsUnusedState, outboxLimit, Optional.of(all));
+        return new Settings(
+                rules,
+                availableNow,
+                maxLagMillis,
+                losses,
+                dropsUnusedState,
+                outboxLimit,
+                Optional.of(all),
+                time,
+                acceptedKeys,
+                refusesRepeatedFiles);
     }
 }

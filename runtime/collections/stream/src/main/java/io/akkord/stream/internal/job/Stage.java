@@ -22,6 +22,19 @@ public sealed interface Stage {
      * @param functions the {@link FunctionHash} of the operator and of all between it and its sources
      */
     record Keyed(
-            KeyedOperator operator, String name, DeclaredTypes declared, List<Edge> edges, Optional<Long> functions)
+            KeyedOperator operator,
+            String name,
+            DeclaredTypes declared,
+            List<Edge> edges,
+            Optional<Long> functions,
+            Optional<Code> code)
             implements Stage {}
+
+    /**
+     * Hashes that cover the instructions of functions too.
+     *
+     * @param all covers the same functions as {@link Keyed#functions}
+     * @param keys covers the key function of each side
+     */
+    record Code(long all, List<Long> keys) {}
 }

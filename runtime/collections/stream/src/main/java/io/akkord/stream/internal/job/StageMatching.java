@@ -27,7 +27,7 @@ final class StageMatching {
     private final Job job;
     private final List<Layout.Node> unused;
     private final Map<Integer, Integer> ids = new HashMap<>();
-    private final List<Layout.Node> matchedByOrder = new ArrayList<>();
+
     private int nextId;
 
     StageMatching(Layout stored, Job job) {
@@ -65,12 +65,6 @@ final class StageMatching {
         return new Layout(nodes, nextId, stored.shares());
     }
 
-    /** Returns the stored operators that only their order in the program tells apart. */
-    List<Layout.Node> matchedByOrder() {
-        var unusedLayout = layout();
-        return matchedByOrder.stream().filter(node -> !node.sources().isEmpty()).toList();
-    }
-
     private void match(Set<Integer> stages, Predicate<Layout.Node> candidates, Function<Layout.Node, Object> features) {
         forEachGroup(stages, candidates, features, this::pairInOrder);
     }
@@ -98,11 +92,11 @@ final class StageMatching {
     }
 
     private void pairByFunctions(List<Integer> group, SimilarNodes similar) {
-        if (similar.arePermuted()) {
+        similar.permuted().ifPresent(partners -> {
             IntStream.range(0, group.size())
-                    .forEach(i -> ids.put(group.get(i), similar.storedLike(i).id()));
-            unused.removeAll(similar.stored());
-        }
+                    .forEach(i -> ids.put(group.get(i), partners.get(i).id()));
+            unused.removeAll(partners);
+        });
     }
 
     private void pairInOrder(List<Integer> group, SimilarNodes similar) {
@@ -111,10 +105,14 @@ final class StageMatching {
                     + " have their functions in another order, and could swap their state. First start the stream in the"
                     + " former order with KeyedStream.withStateName on each of them");
         }
+        if (similar.mayHaveSwapped()) {
+            throw new StreamException("only their order tells the operators " + describe(similar.stored())
+                    + " apart, so they could swap their state. First start the stream with its former functions, in their former order,"
+                    + " and with KeyedStream.withStateName on each of these operators");
+        }
         IntStream.range(0, group.size())
                 .forEach(i -> ids.put(group.get(i), similar.stored().get(i).id()));
         unused.removeAll(similar.stored());
-        matchedByOrder.addAll(similar.unconfirmed());
     }
 
     private Layout.Node node(int stage) {
@@ -137,7 +135,8 @@ final class StageMatching {
                     0,
                     keyed.operator().latenessMillis(),
                     Optional.empty(),
-                    keyed.functions());
+                    keyed.functions(),
+                    keyed.code());
         }
         Source source = ((Stage.Read) job.stages().get(stage)).head().source();
         return new Layout.Node(
@@ -149,6 +148,7 @@ final class StageMatching {
                 sinks.hashCode(),
                 source.toString().hashCode(),
                 0,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }

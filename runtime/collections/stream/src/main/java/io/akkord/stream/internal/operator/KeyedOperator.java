@@ -60,7 +60,7 @@ public sealed interface KeyedOperator
 
         void late(Object key, Object record, Optional<SetAside> origin, String reason);
 
-        /** Notes how far a record that is processed lies behind an earlier one. That is zero or less if it is in order. */
+        /** Throws unless a record may lie this far behind an earlier one. That is zero or less if it is in order. */
         void outOfOrder(long millis);
 
         /** Whether {@link #failed} may return. */
@@ -116,6 +116,16 @@ public sealed interface KeyedOperator
     }
 
     Release release();
+
+    /** Whether it leaves out a record that comes too far behind the watermark. */
+    default boolean hasLateRecords() {
+        return !(this instanceof StateMapping || this instanceof Processing || this instanceof ArrivalOrder);
+    }
+
+    /** Whether it processes a record that is behind the watermark, although its results depend on the order. */
+    default boolean dependsOnOrder() {
+        return this instanceof StateMapping || this instanceof Processing || this instanceof LatestJoin;
+    }
 
     /** The watermark up to which it handles its records and timers. */
     default Watermark reached(Watermark ofInput) {

@@ -96,7 +96,8 @@ final class BatchTasks {
                         rules.skipsPoison(),
                         rules.aside().isPresent(),
                         start.life().since(),
-                        job.settings().skipIds()))
+                        job.settings().skipIds(),
+                        job.settings().time()))
                 .toList();
         job.stages(Stage.Read.class)
                 .forEach((index, stage) -> readers.put(
@@ -106,7 +107,8 @@ final class BatchTasks {
                                 stage.head(),
                                 rules.aheadMillis(),
                                 job.settings().acceptsLosses(),
-                                routings.get(index))));
+                                routings.get(index),
+                                rules.idleMillis())));
         job.stages(Stage.Keyed.class)
                 .forEach((index, stage) -> operators.put(
                         index,
@@ -182,7 +184,7 @@ final class BatchTasks {
                 watermarks,
                 new PlanTask.Timing(
                         start.outbox().intervalMillis(settings.rules().everyMillis()),
-                        settings.rules().latenessMillis(),
+                        settings.outOfOrderMillis(),
                         startMillis,
                         cadence.waitMillis()),
                 settings.rules().ends() ? BatchPlan.Ending.DRAIN : bounded,
@@ -192,7 +194,8 @@ final class BatchTasks {
                         outputs.series(),
                         checkedOutputs(),
                         settings.acceptsDuplicates(),
-                        job.allOutputs().size()));
+                        job.allOutputs().size()),
+                settings.refusesRepeatedFiles() && !settings.acceptsDuplicates());
         while (step < cadence.steps()) {
             add(
                     placed(Task.combine(planner, Task.literal(step), offsets, earlierReceipt, tables), 0)

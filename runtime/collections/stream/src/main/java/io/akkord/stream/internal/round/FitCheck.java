@@ -3,6 +3,7 @@ package io.akkord.stream.internal.round;
 import io.akkord.api.Operation1;
 import io.akkord.storage.internal.store.Unavailable;
 import io.akkord.stream.connect.StatefulSink;
+import io.akkord.stream.internal.SkipIds;
 import io.akkord.stream.internal.job.Job;
 import io.akkord.stream.internal.job.Layout;
 import io.akkord.stream.internal.job.Stage;
@@ -21,7 +22,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks that a program can continue a stream's state and sinks. It remembers its verdicts, because a takeover asks several times. */
@@ -63,9 +66,30 @@ public final class FitCheck {
                         id,
                         passed.computeIfAbsent(
                                 List.of(id, stored.schema(id).classes()), unchecked -> check(stored, id, stage)));
+                requireSameKeys(stored.layout().find(id).orElseThrow(), stage, job);
             }
         });
         return stored.adaptedTo(job, layout, schemas);
+    }
+
+    /** One identifier stands for all key functions of the program, whatever their order is. */
+    private static void requireSameKeys(Layout.Node stored, Stage.Keyed stage, Job job) {
+        if (stored.code().isEmpty()
+                || stage.code().isEmpty()
+                || stored.code().get().keys().equals(stage.code().get().keys())) {
+            return;
+        }
+        String id = SkipIds.of(job.stages(Stage.Keyed.class).values().stream()
+                .flatMap(each -> each.code().stream())
+                .map(code -> code.keys().toString())
+                .sorted()
+                .collect(Collectors.joining()));
+        if (!job.settings().acceptedKeys().equals(Optional.of(id))) {
+            throw new StreamException("the key function of its operator \""
+                    + stage.operator().shape()
+                    + "\" has changed, and a key with another value would start with empty state. Rewind the stream to compute"
+                    + " its state again, or keep the state with StreamOptions.acceptingKeyChange(\"" + id + "\")");
+        }
     }
 
     private StateSchema check(Checkpoint stored, int id, Stage.Keyed stage) {

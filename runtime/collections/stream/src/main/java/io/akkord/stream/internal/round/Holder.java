@@ -29,10 +29,11 @@ record Holder(String split, long latest, boolean isFarBehind) {
                 .flatMap(id -> offsets.source(id).slowest(offsets.pace().checkedMillis(), idleMillis).stream()
                         .map(slice -> new Holder(
                                 Objects.requireNonNull(sources.get(id)).source().describe(slice.range()),
-                                slice.past().latest(),
+                                slice.past().reached(),
                                 offsets.source(id).watermark().latest()
-                                                - slice.past().latest()
-                                        > ORDINARY_SKEW_MILLIS)))
+                                                        - slice.past().reached()
+                                                > ORDINARY_SKEW_MILLIS
+                                        && !job.settings().waitsForEnd())))
                 .min(Comparator.comparingLong(Holder::latest));
     }
 

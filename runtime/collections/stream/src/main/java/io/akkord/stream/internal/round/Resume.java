@@ -11,7 +11,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Takes a stream over with its stored job. It runs on a worker, so the caller needs none of the program's classes. */
-public record Resume(String stream, boolean acceptsLosses, Optional<Instant> rewindTo, Optional<String> skip)
+public record Resume(
+        String stream,
+        boolean acceptsLosses,
+        Optional<Instant> rewindTo,
+        Optional<String> skip,
+        boolean acceptsDuplicates)
         implements Operation1<Job, Optional<String>> {
 
     /** Returns the id of the round that records a rewind. */
@@ -24,7 +29,7 @@ public record Resume(String stream, boolean acceptsLosses, Optional<Instant> rew
         if (rewindTo.isEmpty()) {
             takeover.start();
         }
-        return rewindTo.map(time -> takeover.rewind(time).value());
+        return rewindTo.map(time -> takeover.rewind(time, acceptsDuplicates).value());
     }
 
     /** Runs this on a worker, and waits for it. */

@@ -5,8 +5,12 @@ import io.akkord.api.Graph;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.internal.OldData;
+import io.akkord.api.internal.RuntimeSession;
+import io.akkord.stream.internal.AppendingSink;
 import io.akkord.stream.internal.StreamLog;
+import io.akkord.stream.internal.job.FunctionHash;
 import io.akkord.stream.internal.job.Job;
+import io.akkord.stream.internal.job.LateChoice;
 import io.akkord.stream.internal.job.Layout;
 import io.akkord.stream.internal.job.Pipeline;
 import io.akkord.stream.internal.job.RepeatedRows;
@@ -47,7 +51,9 @@ public final class Takeover {
 
     public static Takeover by(Series series, Pipeline pipeline) {
         RepeatedRows.check(series.stream(), pipeline);
-        return new Takeover(series, pipeline::compile, Optional.of(pipeline));
+        LateChoice.require(series.stream(), pipeline.compile(true));
+        FunctionHash code = new FunctionHash(RuntimeSession.of(series.session())::fingerprint);
+        return new Takeover(series, shares -> pipeline.compile(shares, Optional.of(code)), Optional.of(pipeline));
     }
 
     /** Takes the stream over with the job that it has stored. */
@@ -76,7 +82,8 @@ public final class Takeover {
         }
         if (!series.isInTask()) {
             try {
-                new Resume(series.stream(), false, Optional.empty(), Optional.empty()).run(new SeriesCalls(series));
+                new Resume(series.stream(), false, Optional.empty(), Optional.empty(), false)
+                        .run(new SeriesCalls(series));
                 return "";
             } catch (AkkordException e) {
                 StreamLog.warn(
@@ -116,11 +123,7 @@ public final class Takeover {
             return false;
         }
         long number = series.next(rounds);
-        boolean hasIt = series.claim(number, new RoundGraph(series, number, job).first(origin, Cadence.FIRST));
-        if (hasIt && pipeline.isPresent()) {
-            from.checkpoint().layout().warnOfMatchesByOrder(series.stream(), job);
-        }
-        return hasIt;
+        return series.claim(number, new RoundGraph(series, number, job).first(origin, Cadence.FIRST));
     }
 
     /** Rounds that have completed without a checkpoint are of an earlier release, and must not be taken for a new stream. */
@@ -178,13 +181,7 @@ public final class Takeover {
     }
 
     /** Drops the state, and gives all results from a time on again. It returns the round that records this. */
-    public GraphId rewind(Instant time) {
-        GraphId round = recordRewind(time);
-        RepeatedRows.warnOfRewind(series.stream(), time, compiler.apply(true));
-        return round;
-    }
-
-    private GraphId recordRewind(Instant time) {
+    public GraphId rewind(Instant time, boolean acceptsDuplicates) {
         try {
 
             if (compiler.apply(true).stages(Stage.Read.class).values().stream()
@@ -194,15 +191,15 @@ public final class Takeover {
             }
 
             // The first call only checks. Until it is paused, the stream reads on and its sinks change their state.
-            rewound(time, 0);
-            return series.replace(number -> rewound(time, number));
+            rewound(time, 0, acceptsDuplicates);
+            return series.replace(number -> rewound(time, number, acceptsDuplicates));
         } catch (StreamException refused) {
             throw new StreamException(
                     "stream " + series.stream() + " is not rewound to " + time + ": " + refused.getMessage(), refused);
         }
     }
 
-    private Graph rewound(Instant time, long number) {
+    private Graph rewound(Instant time, long number, boolean acceptsDuplicates) {
         Recovery now = series.look(rounds -> Recovery.of(series.recent(rounds))
                         .or(() -> old(rounds).flatMap(old -> old.withoutState(series, rounds, this::program))))
                 .orElseThrow(
@@ -243,6 +240,11 @@ public final class Takeover {
         Map<Integer, SourceUse> sources = empty.layout().sources(job);
         Offsets offsets = series.onWorker(new SourceRewind(sources, since - job.reachMillis()), now.offsets())
                 .restarted(sources.keySet(), series.session().now().toEpochMilli());
+        if (!acceptsDuplicates) {
+            job.outputs().stream()
+                    .filter(output -> output.sink() instanceof AppendingSink)
+                    .forEach(output -> series.onWorker(RepeatedRows::requireEmpty, output));
+        }
         return new RoundGraph(series, number, job)
                 .first(new Recovery(empty, offsets, Optional.empty()), Cadence.PREPARING);
     }

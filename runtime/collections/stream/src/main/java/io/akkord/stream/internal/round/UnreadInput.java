@@ -44,7 +44,7 @@ public record UnreadInput(Map<Integer, SourceUse> sources) implements Operation1
     private static SourcePlan survey(Map.Entry<Integer, SourceUse> source, Offsets offsets, boolean isFinal)
             throws IOException {
         SourceSurvey.Request request =
-                new SourceSurvey.Request(Session.current().now().toEpochMilli(), 0, isFinal, true, true);
+                new SourceSurvey.Request(Session.current().now().toEpochMilli(), 0, isFinal, true, true, false);
         return new SourceSurvey(source.getValue(), offsets.source(source.getKey()), request)
                 .plan(new AtomicInteger(), 0);
     }

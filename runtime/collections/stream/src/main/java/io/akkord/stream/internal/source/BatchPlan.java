@@ -20,6 +20,9 @@ public record BatchPlan(
         Map<Integer, SourcePlan> sources,
         Optional<Long> firstUnwritten) {
 
+    /** The out-of-orderness of complete input, whose watermark waits for its end. It can be subtracted from any time. */
+    public static final long UNBOUNDED = 1L << 60;
+
     public BatchPlan(
             long number,
             long millis,
@@ -57,6 +60,10 @@ public record BatchPlan(
 
     public boolean isSkipped() {
         return reason.isSkipped();
+    }
+
+    public boolean waitsForEnd() {
+        return outOfOrderMillis == UNBOUNDED;
     }
 
     public boolean hasRecords() {

@@ -46,7 +46,7 @@ public record SourceState(
         return splits.values().stream()
                 .filter(split -> isAway() || split.isActive(now, idleMillis))
                 .map(SplitState::last)
-                .min(Comparator.comparingLong(slice -> slice.past().latest()));
+                .min(Comparator.comparingLong(slice -> slice.past().reached()));
     }
 
     /** Whether the plan says anything that this does not know, or a missing split is to be forgotten. */

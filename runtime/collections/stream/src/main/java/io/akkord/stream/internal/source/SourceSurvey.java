@@ -3,7 +3,9 @@ package io.akkord.stream.internal.source;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.internal.DataLoss;
+import io.akkord.stream.internal.StreamLog;
 import io.akkord.stream.internal.points.ConnectorPoints;
+import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +27,13 @@ public final class SourceSurvey implements Source.Survey {
      *
      * @param isFirst see {@link Offsets#awaitsFirstSurvey}
      */
-    public record Request(long nowMillis, long idleMillis, boolean isFinal, boolean acceptsLosses, boolean isFirst) {}
+    public record Request(
+            long nowMillis,
+            long idleMillis,
+            boolean isFinal,
+            boolean acceptsLosses,
+            boolean isFirst,
+            boolean refusesRepeatedFiles) {}
 
     private final SourceUse use;
     private final Source source;
@@ -47,6 +55,31 @@ public final class SourceSurvey implements Source.Survey {
     public static boolean isFirst(Source.Survey survey) {
         return survey.last().isEmpty()
                 || (survey instanceof SourceSurvey own && (own.request.isFirst() || own.known.isAway()));
+    }
+
+    /**
+     * Reports a new file that has the content of an earlier one. Two files that both exist are two inputs, as for a bag.
+     *
+     * @param isGone whether the earlier one no longer exists, so that the stream would have more records than its source
+     */
+    public static void copies(Source.Survey survey, String file, String original, boolean isGone) {
+        String finding = file + " seems to be a renamed or copied " + original
+                + ", so its records may be duplicates. Keep such" + " files outside the stream's selection";
+        if (isGone) {
+            repeats(survey, finding);
+        } else {
+            StreamLog.warn(finding + ".");
+        }
+    }
+
+    /** Throws unless the stream may read a file whose records it may have had before. */
+    public static void repeats(Source.Survey survey, String finding) {
+        if (survey instanceof SourceSurvey own && own.request.refusesRepeatedFiles()) {
+            throw new StreamException(
+                    finding + ". To read all such files, use StreamOptions.acceptingRepeatedFiles(). To read"
+                            + " the present ones, run: akkord stream resume NAME --accept-data-loss");
+        }
+        StreamLog.warn(finding + ". It is read as new input.");
     }
 
     SourceUse use() {

@@ -59,12 +59,16 @@ public record Watermarks(List<List<Integer>> groups, List<Integer> byClock, long
                 .mapToLong(source -> offsets.source(source).watermark().latest())
                 .max()
                 .orElseThrow();
+        boolean hasEnded = plan.ending() == BatchPlan.Ending.DRAIN;
         long latest = group.stream()
                 .flatMap(source -> offsets.source(source).splits().values().stream())
-                .mapToLong(split -> split.last().past().latest())
+                .mapToLong(split -> split.last().past().reachedBy(hasEnded ? Long.MAX_VALUE : plan.millis()))
                 .reduce(latestBefore, Math::max);
-        if (plan.ending() == BatchPlan.Ending.DRAIN) {
+        if (hasEnded) {
             return new Watermark(Watermark.END, 0, true, latest);
+        }
+        if (plan.waitsForEnd() && !byClock.containsAll(group)) {
+            return new Watermark(Watermark.NO_TIME, -1, false, latest);
         }
         Optional<Watermark> slowest = group.stream()
                 .filter(source -> !byClock.contains(source))
@@ -106,7 +110,7 @@ public record Watermarks(List<List<Integer>> groups, List<Integer> byClock, long
         return source.splits().values().stream()
                 .filter(split -> split.isActive(plan.millis(), idleMillis))
                 .map(split -> {
-                    long latest = split.last().past().latest();
+                    long latest = split.last().past().reached();
                     return new Watermark(
                             split.isPending() ? latest - plan.outOfOrderMillis() : caughtUp(latest, plan),
                             split.last().rank(),

@@ -24,7 +24,15 @@ final class DropCounter {
         this.routing = routing;
     }
 
+    /** Throws unless the stream drops late records, or an operator has skipped this one. */
     void late(Origin origin, Supplier<String> reason) {
+        if (!routing.time().dropsLate(routing.keepsDropped())
+                && !routing.skipIds().contains(origin.skipId())) {
+            throw new StreamException(
+                    "a record is late, in " + Origin.example(origin.describe(SetAside.Kind.LATE, reason.get()))
+                            + "; start the stream again with StreamOptions.droppingLate() or withDeadLetterSink, or rewind it with a"
+                            + " larger withMaxOutOfOrderness" + skipAdvice(origin));
+        }
         late++;
         if (routing.keepsDropped() || example.isEmpty()) {
             note(origin.describe(SetAside.Kind.LATE, reason.get()));

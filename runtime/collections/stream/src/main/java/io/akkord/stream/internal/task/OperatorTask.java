@@ -21,6 +21,7 @@ import io.akkord.stream.internal.time.Event;
 import io.akkord.stream.internal.time.Position;
 import io.akkord.stream.internal.time.Watermark;
 import io.akkord.stream.value.SetAside;
+import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -162,7 +163,6 @@ public record OperatorTask(
         final DropCounter drops = new DropCounter(routing);
         final Router router;
         final long clockMillis;
-        long mostOutOfOrder;
 
         Results(List<Map<?, ?>> tables, long clockMillis) {
             this.router = new Router(routing, tables, drops);
@@ -188,9 +188,11 @@ public record OperatorTask(
 
         @Override
         public void outOfOrder(long millis) {
-            if (millis > mostOutOfOrder && !isOnArrival()) {
-                mostOutOfOrder = millis;
-                OrderWarnings.ofWorker().report(folder.stream(), operator.shape(), millis);
+            if (millis > 0 && !isOnArrival() && !routing.time().acceptsDisorder()) {
+                throw new StreamException(
+                        "the operator \"" + operator.shape() + "\" would get a record that is " + millis
+                                + " ms out of order; start the stream again with StreamOptions.acceptingDisorder(), or rewind it with a larger"
+                                + " withMaxOutOfOrderness");
             }
         }
 

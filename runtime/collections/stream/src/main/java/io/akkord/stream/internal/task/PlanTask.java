@@ -40,7 +40,8 @@ public record PlanTask(
         BatchPlan.Ending ending,
         boolean acceptsLosses,
         List<String> tables,
-        Numbering numbering)
+        Numbering numbering,
+        boolean refusesRepeatedFiles)
         implements Operation4<Integer, Offsets, Receipt, List<Map<?, ?>>, BatchPlan> {
 
     private static final long MAX_POLL_MILLIS = 1_000;
@@ -194,7 +195,8 @@ public record PlanTask(
                     watermarks.idleMillis(),
                     ending == BatchPlan.Ending.DRAIN,
                     acceptsLosses,
-                    offsets.awaitsFirstSurvey());
+                    offsets.awaitsFirstSurvey(),
+                    refusesRepeatedFiles);
             AtomicInteger ranks = new AtomicInteger(offsets.ranks());
             Map<Integer, SourcePlan> plans = new TreeMap<>();
             for (Map.Entry<Integer, SourceUse> source : sources.entrySet()) {

@@ -15,6 +15,7 @@ import io.akkord.stream.internal.source.BatchPlan;
 import io.akkord.stream.internal.source.Intake;
 import io.akkord.stream.internal.source.Slice;
 import io.akkord.stream.internal.source.SourcePlan;
+import io.akkord.stream.internal.source.SplitClock;
 import io.akkord.stream.internal.source.SplitHistory;
 import io.akkord.stream.internal.time.Position;
 import java.io.IOException;
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source the id of the source
  */
-public record ReadTask(int source, Head.Read head, long maxSkewMillis, boolean acceptsLosses, Routing routing)
+public record ReadTask(
+        int source, Head.Read head, long maxSkewMillis, boolean acceptsLosses, Routing routing, long idleMillis)
         implements Operation3<BatchPlan, Integer, List<Map<?, ?>>, Parts<Object>> {
 
     private static final long EARLIEST = Instant.parse("0001-01-01T00:00:00Z").toEpochMilli();
@@ -81,10 +83,9 @@ public record ReadTask(int source, Head.Read head, long maxSkewMillis, boolean a
             } catch (IOException e) {
                 throw StreamLog.outage(head.source().name(), e);
             }
-            return new SplitHistory(split.records, split.latest);
+            return split.clock.history();
         }
 
-        /** One record from a clock that has jumped ahead would make all that follow late. */
         long timeOf(Object record, long latest) throws Exception {
             if (eventTime == null) {
                 return Math.max(Math.max(plan.millis(), floor), latest);
@@ -103,15 +104,14 @@ public record ReadTask(int source, Head.Read head, long maxSkewMillis, boolean a
         final Reader reader;
         final Slice slice;
         final String name;
-        long records;
-        long latest;
+        final SplitClock clock;
 
         SplitReader(Reader reader, Slice slice) {
             this.reader = reader;
             this.slice = slice;
             this.name = head.source().describe(slice.range());
-            this.records = slice.past().records();
-            this.latest = slice.past().latest();
+            boolean believesAll = reader.eventTime == null || routing.time().trustsClocks();
+            this.clock = new SplitClock(slice.past(), believesAll ? Long.MAX_VALUE : reader.plan.millis(), idleMillis);
         }
 
         @Override
@@ -142,19 +142,20 @@ public record ReadTask(int source, Head.Read head, long maxSkewMillis, boolean a
         }
 
         void take(SourceRecord raw, UnaryOperator<byte[]> toUtf8) throws Exception {
-            long sequence = records++;
-            Origin origin = new Origin.Read(name, raw, latest - reader.plan.outOfOrderMillis());
+            long sequence = clock.count();
+            long own = reader.plan.waitsForEnd() ? reader.floor : clock.reached() - reader.plan.outOfOrderMillis();
+            Origin origin = new Origin.Read(name, raw, own);
             Object record;
             long time;
             try {
                 record = reader.decoder.decode(raw, toUtf8);
-                time = reader.timeOf(record, latest);
+                time = reader.timeOf(record, clock.reached());
             } catch (Exception e) {
                 reader.drops.poison(origin, e, reader.decoder.isOutage(e) || Outages.isOfNetwork(e));
                 return;
             }
-            long watermark = Math.max(latest - reader.plan.outOfOrderMillis(), reader.floor);
-            latest = Math.max(latest, time);
+            long watermark = Math.max(own, reader.floor);
+            clock.note(time);
             if (time < routing.since() && raw.offset() >= slice.firstNew()) {
                 reader.drops.late(origin, () -> "it is older than the time to which the stream was rewound");
             } else {

@@ -1,6 +1,7 @@
 package io.akkord.stream.internal.task;
 
 import io.akkord.stream.internal.job.Edge;
+import io.akkord.stream.internal.plan.TimeRules;
 import io.akkord.stream.internal.source.Intake;
 import java.util.List;
 
@@ -18,7 +19,8 @@ public record Routing(
         boolean skipsPoison,
         boolean keepsDropped,
         long since,
-        List<String> skipIds) {
+        List<String> skipIds,
+        TimeRules time) {
 
     /** The part of a stage's result that holds its {@link Dropped}. */
     public static final int DROPPED = 0;

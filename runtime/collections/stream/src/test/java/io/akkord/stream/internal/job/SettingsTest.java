@@ -11,7 +11,8 @@ class SettingsTest {
     @ParameterizedTest
     @EnumSource(names = {"REFUSED", "ACCEPTED"})
     void onlyAnOperatorAcceptsDuplicatesAndTheChoiceOfTheProgramReturnsAfterwards(Settings.Losses choice) {
-        Settings program = new Settings(null, false, -1, choice, false, Optional.empty(), Optional.empty());
+        Settings program = new Settings(
+                null, false, -1, choice, false, Optional.empty(), Optional.empty(), null, Optional.empty(), false);
         Settings accepted = program.acceptingOnce(true);
 
         assertThat(program.acceptsDuplicates()).isFalse();

@@ -71,7 +71,7 @@ final class StateBench {
                 .keyBy(Touches.Touch::key)
                 .<Long>reduce(Duration.ofDays(365), touch -> 1L, Long::sum)
                 .filter(sum -> sum.second() > 1)
-                .start(name, new Meter(), StreamOptions.DEFAULT.availableNow());
+                .start(name, new Meter(), StreamOptions.DEFAULT.availableNow().acceptingDisorder());
         long stateBytes = stream.await().stateBytes();
         stream.delete();
         List<Arrival> arrivals = List.copyOf(ARRIVALS.values());

@@ -18,8 +18,10 @@ import java.time.Instant;
 record OwnStreams(Path directory) implements Contender {
 
     private static final int CHEAP_CENTS = 10;
-    private static final StreamOptions OPTIONS =
-            StreamOptions.DEFAULT.withMaxOutOfOrderness(ClickMaker.DISORDER).every(Duration.ofMillis(100));
+    private static final StreamOptions OPTIONS = StreamOptions.DEFAULT
+            .withMaxOutOfOrderness(ClickMaker.DISORDER)
+            .droppingLate()
+            .every(Duration.ofMillis(100));
 
     /** Its time is text, so that it is parsed in the same way as by the peers. */
     record Click(String user, String time, long cents) {}

@@ -111,7 +111,7 @@ public class StreamCommandsTest {
                             .read(new Sums(file), bytes -> new Sum(bytes[0]), sum -> Instant.ofEpochSecond(sum.value))
                             .keyBy(sum -> "all")
                             .<Sum>reduce(Duration.ofDays(1), sum -> sum, (a, b) -> new Sum(a.value + b.value))
-                            .start(stream, new Sums(file + ".sum"), StreamOptions.DEFAULT.every(Duration.ofMillis(200)))
+                            .start(stream, new Sums(file + ".sum"), StreamOptions.DEFAULT.every(Duration.ofMillis(200)).acceptingDisorder())
                             .awaitRound();
                 }
 
@@ -230,7 +230,7 @@ public class StreamCommandsTest {
         assertThat(stream("olga", "rewind", "owned", "--to=2100-01-01T00:00Z").err())
                 .contains("its watermark has only reached");
         Files.writeString(directory.resolve("owned.sum"), "");
-        done("olga", "rewind", "owned", "--to=1970-01-01T01:00+01:00");
+        done("olga", "rewind", "owned", "--to=1970-01-01T01:00+01:00", "--accept-duplicates");
         awaitSum("owned", 190);
         await(() -> Files.readString(node.directory().resolve("audit.jsonl")), "\"olga\".*\"rewind.stream.owned.");
 
@@ -303,11 +303,16 @@ public class StreamCommandsTest {
             RecordStream<Total> totals = Clicks.of(session, inbox.source())
                     .toTable(Windows.tumbling(Duration.ofMinutes(1)), Click.class)
                     .sql("SELECT \"user\", sum(cents) AS cents FROM records GROUP BY ALL", Total.class);
-            totals.start("totals", ParquetFiles.in(out, Total.class)).awaitRound();
+            totals.start("totals", ParquetFiles.in(out, Total.class), StreamOptions.DEFAULT.failingOnLate())
+                    .awaitRound();
 
             assertThat(command("list").out())
                     .containsPattern("totals +RUNNING +\\d+ +0 +1970-01-01T00:01:29Z +90 +1 +0 +0");
-            totals.rewind("totals", Instant.EPOCH, ParquetFiles.in(out, Total.class), StreamOptions.DEFAULT.untilEnd())
+            totals.rewindAcceptingDuplicates(
+                            "totals",
+                            Instant.EPOCH,
+                            ParquetFiles.in(out, Total.class),
+                            StreamOptions.DEFAULT.untilEnd())
                     .await();
         }
         assertThat(command("list", "--json").out().lines())

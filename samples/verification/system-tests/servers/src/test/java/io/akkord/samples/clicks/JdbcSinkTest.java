@@ -119,7 +119,7 @@ class JdbcSinkTest {
     }
 
     @Test
-    void aLocalTimeThatNamesNoSingleInstantIsReportedOnce() throws Exception {
+    void aLocalTimeThatNamesNoSingleInstantIsRefused() throws Exception {
         create(MARIADB, "k timestamp PRIMARY KEY, v timestamp NULL");
         jdbc = MARIADB.jdbc(MariaDbServer.IN_BERLIN);
         LocalDateTime repeated = LocalDateTime.parse("2020-10-25T02:30");
@@ -132,13 +132,12 @@ class JdbcSinkTest {
                 .isEmpty();
         assertThat(MARIADB.query("SELECT unix_timestamp(k) - " + second.getEpochSecond() + " FROM target ORDER BY k"))
                 .containsExactly("-5460", "-3600", "0");
-        assertThat(Warnings.during(() -> {
-                    write(new Row(repeated, null));
-                    write(new Row(repeated, null));
-                }))
-                .containsOnlyOnce("occurs twice");
-        assertThat(Warnings.during(() -> write(new Row(second, repeated.plusDays(1)))))
-                .containsOnlyOnce("as UTC");
+        assertThatThrownBy(() -> write(new Row(repeated, null)))
+                .isInstanceOf(RejectedRecordsException.class)
+                .hasMessageContaining("occurs twice");
+        assertThatThrownBy(() -> write(new Row(second, repeated.plusDays(1))))
+                .isInstanceOf(StreamException.class)
+                .hasMessageContaining("as UTC");
     }
 
     @ParameterizedTest

@@ -31,7 +31,8 @@ public class JdbcStreamsTest {
 
     public record Spent(String user, Instant windowStart, long cents, Optional<String> note) {}
 
-    private static final StreamOptions OPTIONS = StreamOptions.DEFAULT.every(Duration.ofSeconds(1));
+    private static final StreamOptions OPTIONS =
+            StreamOptions.DEFAULT.every(Duration.ofSeconds(1)).droppingLate().acceptingDisorder();
 
     private static Jdbc database;
 
@@ -169,7 +170,7 @@ public class JdbcStreamsTest {
         POSTGRESQL.execute("DELETE FROM clicks WHERE id = 7");
 
         assertThatThrownBy(() ->
-                        totals(database.rows("SELECT * FROM refunds", "id")).start("spent", sink()))
+                        totals(database.rows("SELECT * FROM refunds", "id")).start("spent", sink(), OPTIONS))
                 .hasMessageContaining("it has the offsets or state of SELECT * FROM clicks");
         assertThatThrownBy(() -> totals(byId()).rewind("spent", Instant.EPOCH, sink(), OPTIONS))
                 .hasMessageContaining("1 rows whose id is below 21 are gone");

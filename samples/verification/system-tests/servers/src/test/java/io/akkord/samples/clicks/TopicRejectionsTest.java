@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.samples.clicks.TopicWriter.Event;
-import io.akkord.storage.internal.testkit.Warnings;
 import io.akkord.stream.connect.SourceRecord;
 import io.akkord.stream.kafka.Topic;
 import java.io.IOException;
@@ -201,6 +200,10 @@ class TopicRejectionsTest {
         Instant soon = NOW.plusSeconds(1_800);
 
         try (TopicWriter writer = new TopicWriter(directory, topic, "")) {
+            assertThatThrownBy(() -> writer.call(0, List.of(event.at(NOW.plus(Duration.ofDays(1))))))
+                    .hasMessageContainingAll("message.timestamp.after.max.ms", "replacingTimestamps");
+        }
+        try (TopicWriter writer = new TopicWriter(directory, topic.replacingTimestamps(), "")) {
             writer.call(
                     0,
                     List.of(
@@ -222,7 +225,7 @@ class TopicRejectionsTest {
     }
 
     @Test
-    void anEventTimeThatTheRetentionWouldSoonDeleteGivesWayToTheTimeOfWriting() throws Exception {
+    void anEventTimeThatTheRetentionWouldSoonDeleteIsRefusedUnlessItMayBeReplaced() throws Exception {
         Topic topic = create(
                 "backfill", Map.of("retention.ms", "" + Duration.ofDays(7).toMillis()));
         Instant kept = NOW.minus(Duration.ofDays(5));
@@ -231,6 +234,10 @@ class TopicRejectionsTest {
                 .toList();
 
         try (TopicWriter writer = new TopicWriter(directory, topic, "")) {
+            assertThatThrownBy(() -> writer.call(0, events))
+                    .hasMessageContainingAll("retention.ms", "replacingTimestamps");
+        }
+        try (TopicWriter writer = new TopicWriter(directory, topic.replacingTimestamps(), "")) {
             writer.call(0, events);
         }
 
@@ -241,18 +248,12 @@ class TopicRejectionsTest {
     }
 
     @Test
-    void anEventTimeBefore1970IsReportedOnce() throws Exception {
-        Event event = Event.of("key", "value");
+    void anEventTimeBefore1970IsRefusedUnlessTheEncoderSetsATimestamp() throws Exception {
+        Instant landing = Instant.parse("1969-07-20T20:17:00Z");
+        Event event = Event.of("key", "value").at(landing);
         try (TopicWriter writer = new TopicWriter(directory, kafka.create("history", 1), "")) {
-            Instant landing = Instant.parse("1969-07-20T20:17:00Z");
-            assertThat(Warnings.during(() ->
-                            writer.call(0, List.of(event, event.at(landing).stamped(NOW)))))
-                    .isEmpty();
-            assertThat(Warnings.during(() -> {
-                        writer.call(1, List.of(event.at(landing)));
-                        writer.call(2, List.of(event.at(landing)));
-                    }))
-                    .containsOnlyOnce(landing.toString());
+            writer.call(0, List.of(event.stamped(NOW)));
+            assertThatThrownBy(() -> writer.call(1, List.of(event))).hasMessageContaining(landing.toString());
         }
     }
 

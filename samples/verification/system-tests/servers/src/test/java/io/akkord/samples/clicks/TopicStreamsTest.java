@@ -104,7 +104,10 @@ public class TopicStreamsTest {
 
         assertThatThrownBy(() -> clicks.rewind("copy", Instant.ofEpochSecond(60), out, TO_THE_END))
                 .hasMessageContaining("Kafka has deleted records of in-0");
-        clicks.rewind("copy", Instant.ofEpochSecond(540), out, TO_THE_END).await();
+        assertThatThrownBy(() -> clicks.rewind("copy", Instant.ofEpochSecond(540), out, TO_THE_END))
+                .hasMessageContaining("only appends");
+        clicks.rewindAcceptingDuplicates("copy", Instant.ofEpochSecond(540), out, TO_THE_END)
+                .await();
 
         assertThat(kafka.values("out"))
                 .isEqualTo(Stream.concat(all.stream(), all.stream().skip(9)).toList());
@@ -118,7 +121,8 @@ public class TopicStreamsTest {
                 .map(sum -> sum.second());
         Sink<Long> out = kafka.create("trimmed-sums", 1).json(sum -> null);
         sendCents("trimmed", 1);
-        sums.start("trimmed", out, StreamOptions.DEFAULT.availableNow()).await();
+        sums.start("trimmed", out, StreamOptions.DEFAULT.availableNow().failingOnLate())
+                .await();
         sendCents("trimmed", 10);
         sendCents("trimmed", 100);
         kafka.admin()
