@@ -33,13 +33,13 @@ class CronOracleTest {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    /** For a day that can be the month's last, Spring's {@code W} is wrong, as a test below shows. */
+    /** For the first day of a month and one that can be its last, Spring's {@code W} is wrong, as a test below shows. */
     private String day() {
         return oneOf(List.of(
                 "L",
                 "LW",
                 "L-" + random.nextInt(1, 28),
-                random.nextInt(1, 28) + "W",
+                random.nextInt(2, 28) + "W",
                 "" + random.nextInt(1, 29),
                 "1-7",
                 "*/3"));
@@ -174,5 +174,17 @@ class CronOracleTest {
                 .isEqualTo("2027-01-29")
                 .matches(date -> date.getDayOfWeek() == DayOfWeek.FRIDAY);
         assertThat(CronExpression.parse(cron).next(january).getMonthValue()).isGreaterThan(1);
+    }
+
+    /** The answer must not depend on the day on which the search begins. */
+    @Test
+    void springMissesTheWorkdayNearASaturdayAtTheStartOfAMonth() {
+        String cron = "0 0 0 1W * *";
+        ZonedDateTime sunday = LocalDate.of(2040, 12, 2).atStartOfDay(ZoneOffset.UTC);
+        ZonedDateTime monday = sunday.plusDays(1);
+
+        assertThat(Schedule.every(cron).next(sunday.toInstant())).isEqualTo(monday.toInstant());
+        assertThat(CronExpression.parse(cron).next(sunday.minusDays(3))).isEqualTo(monday);
+        assertThat(CronExpression.parse(cron).next(sunday)).isAfter(monday);
     }
 }
