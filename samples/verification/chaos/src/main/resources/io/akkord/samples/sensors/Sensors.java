@@ -62,6 +62,8 @@ public final class Sensors {
                     .withSink("lake", rows, DeltaSink.in(directory + "lake", Row.class))
                     .withSink("totals", totals, database.upsert("totals", "device", "start"))
                     .withSink("duplicates", unique.sideOutput(DUPLICATES), JsonFiles.in(directory + "duplicates"))
+                    .trustingClocks()
+                    .usingWatermarks()
                     .skippingPoison()
                     .withDeadLetterSink(JsonFiles.in(directory + "dead"));
             rows.start(
