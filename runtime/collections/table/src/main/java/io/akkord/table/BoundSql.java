@@ -1,5 +1,6 @@
 package io.akkord.table;
 
+import io.akkord.table.internal.query.Seed;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.query.ColumnUse;
@@ -92,7 +93,7 @@ record BoundSql(String sql, List<Binding> bindings) {
                 (name, input) -> selectsIn(input, Collections.newSetFromMap(new IdentityHashMap<>())) < MOST_SELECTS
                         ? input
                         : new Relation.EachPartition("SELECT * FROM input", input));
-        return new Relation.Select(sql, inputs, bindings, columnUse);
+        return new Relation.Select(sql, inputs, Seed.addedTo(bindings, sql), columnUse);
     }
 
     /** Those that are planned at once: what a query on each partition reads is planned by itself. */

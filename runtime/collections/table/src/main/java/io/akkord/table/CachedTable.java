@@ -52,7 +52,7 @@ public final class CachedTable extends Table implements AutoCloseable {
     /** The plan, and the rows that earlier runs under the same name have stored. */
     private static Stream<String> graphsBeside(Runner runner) {
         return Stream.concat(
-                Stream.of("plan", "inputs").flatMap(step -> runner.step(step).name().stream()),
+                Stream.of("plan", "inputs", "seeds").flatMap(step -> runner.step(step).name().stream()),
                 runner.observer().stream()
                         .flatMap(job -> job.formerNames().stream())
                         .map(name -> "published." + name));

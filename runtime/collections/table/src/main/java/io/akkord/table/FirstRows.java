@@ -22,14 +22,14 @@ record FirstRows(List<Column> columns, List<Row> rows) {
     private static final int GROWTH = 4;
 
     static FirstRows of(Table table, long rows) {
-        Query query = table.plan();
+        Query query = table.planInOrder();
         Batch.Fetch first = new Batch.Fetch(rows, table.runner.resultBytes());
         List<Task<Batch>> partitions = query.adapts() ? List.of() : query.partitions(first);
         // If all is read anyway, a limit in the plan has it read once, and lets a sort keep only its best rows.
         boolean readsAll =
                 query.adapts() || (partitions.size() > 1 && sources(partitions.subList(0, 1)) == sources(partitions));
         if (readsAll || readsDatabase(table.relation, Collections.newSetFromMap(new IdentityHashMap<>()))) {
-            query = table.runner.step("limit").plan(table.limit(rows).relation);
+            query = table.runner.orderingAllRows().step("limit").plan(table.limit(rows).relation);
             partitions = List.of(query.run(new Outputs.Fetched(first)));
         }
         List<Row> found = new ArrayList<>();

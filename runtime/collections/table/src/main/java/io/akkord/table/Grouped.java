@@ -1,5 +1,6 @@
 package io.akkord.table;
 
+import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.api.Operation;
 import io.akkord.api.Operation2;
 import io.akkord.api.Portable;
@@ -38,8 +39,7 @@ public final class Grouped {
     }
 
     /**
-     * Returns a lazy table with one row per group, containing the keys followed by the given aggregates. The row order
-     * is unspecified.
+     * Returns a lazy table with one row per group, containing the keys followed by the given aggregates. 
      */
     public Table agg(Expr... aggregates) {
         return table.select(Stream.concat(keys.stream(), Stream.of(aggregates)).toList(), groupBy());
@@ -52,7 +52,7 @@ public final class Grouped {
 
     /**
      * Calls a Java function once for each group, and returns a lazy table of all records that it returns. The groups are
-     * divided among the workers, and each group must fit in the memory of one task. The row order is unspecified.
+     * divided among the workers, and each group must fit in the memory of one task. 
      *
      * <p>The function must be deterministic and free of side effects. This method blocks until a worker has inspected
      * it. pandas calls this operation {@code apply}, and PySpark calls it {@code applyInPandas}.
@@ -135,10 +135,12 @@ public final class Grouped {
      * @throws TableException if the column has more than 1,000 distinct values
      */
     public Table pivot(String column, Expr aggregate) {
+        // The order of the columns changes no value, and that of lists is never refused.
+        Expr key = DriftedTypes.mayAllowForNumbersAsText() ? Exprs.call("list_value", Exprs.col(column)) : Exprs.col(column);
         List<Row> found = table.unnamed()
                 .select(column)
                 .distinct()
-                .top(MOST_PIVOT_VALUES + 1, Exprs.asc(column))
+                .top(MOST_PIVOT_VALUES + 1, key.asc())
                 .rows();
         if (found.size() > MOST_PIVOT_VALUES) {
             throw new TableException(

@@ -30,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  * {@code with}, {@code drop} and {@code join}, may block while a worker inspects the source. An invalid query or an
  * unreadable file causes a {@link TableException}.
  *
+ * <p>A table has one row order, that of its files or its last sort. Filters, selections, computed columns and windows keep
+ * it. The rows of a join, grouping or set operation have the same order in all actions that return rows or convert the
+ * table, but none in {@code write}, {@code cache} and {@code stream}.
+ *
  * <pre>{@code
  * Table sales = Tables.in(akkord).csv("sales.csv");
  * Table totals = sales.where("price > {0}", 2)
@@ -64,8 +68,8 @@ public sealed class Table extends TableActions permits CachedTable {
      * Returns a copy of this table whose action is a job that can safely be started again. A job that was killed resumes
      * its stored work. A job that failed or was cancelled is planned anew, unless its output was committed after all.
      *
-     * <p>A job that has succeeded returns its recorded result, and warns if its input files or its output have changed
-     * since. Use a new name for another action. The names of the job's graphs begin with the given name.
+     * <p>A job that has succeeded returns its recorded result. It throws a {@link io.akkord.api.GraphRejectedException} if its
+     * query, its input files or its output have changed since. The names of the job's graphs begin with the given name.
      *
      * <pre>{@code
      * Tables.in(akkord).csv("sales").named("convert-2026-01").write().parquet("converted");
@@ -84,7 +88,7 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     /**
-     * Returns a copy whose {@linkplain #named named} action runs again, instead of warning, if its query, its input files
+     * Returns a copy whose {@linkplain #named named} action runs again, instead of failing, if its query, its input files
      * or its output have changed since it succeeded. An action that appends then appends all its rows again.
      *
      * <pre>{@code
@@ -212,7 +216,7 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Groups the rows by the named columns. Call {@link Grouped#agg} on the result to aggregate each group.
      *
-     * <p>Rows with a NULL key form a group of their own, and the order of the groups is unspecified. Without keys, all
+     * <p>Rows with a NULL key form a group of their own. Without keys, all
      * rows form one group.
      *
      * <pre>{@code
@@ -228,7 +232,7 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Groups the rows by the values of the given expressions.
      *
-     * <p>Rows with a NULL key form a group of their own, and the order of the groups is unspecified. Without keys, all
+     * <p>Rows with a NULL key form a group of their own. Without keys, all
      * rows form one group.
      *
      * @param keys the key expressions, which come first in the aggregated table and can be named with {@link Expr#as}
@@ -253,7 +257,7 @@ public sealed class Table extends TableActions permits CachedTable {
      * Returns the inner join on key columns that have the same names in both tables.
      *
      * <p>Each key appears once in the result, as with {@code USING} in SQL. NULL keys never match, and a row with
-     * several matches appears once per match. The row order is unspecified.
+     * several matches appears once per match.
      *
      * @param right the right side of the join
      * @param key the first key column
@@ -281,7 +285,7 @@ public sealed class Table extends TableActions permits CachedTable {
      *
      * <p>The result has the columns of this table followed by those of the right table. A key with the same name in
      * both tables appears once. Any other right column whose name is already in use gets the suffix {@code _right}.
-     * Semi and anti joins return only the left columns. NULL keys never match, and the row order is unspecified.
+     * Semi and anti joins return only the left columns. NULL keys never match.
      *
      * <p>In a right or full join, a shared key column holds the right table's value for rows that have no left match.
      * This method may block while a worker inspects both schemas, but joins no rows until an action runs.
@@ -332,7 +336,7 @@ public sealed class Table extends TableActions permits CachedTable {
      *
      * <p>Unlike {@code union} in Spark, this method removes duplicates. Use the cheaper {@link #unionAll} to keep them.
      *
-     * <p>Two NULL values count as equal when rows are compared, and the row order is unspecified.
+     * <p>Two NULL values count as equal when rows are compared.
      *
      * @param other a table with the same column names, in any order
      * @return a lazy table with the column order of this table
@@ -345,7 +349,7 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Returns the distinct rows that occur in both tables. Columns are matched by name.
      *
-     * <p>Two NULL values count as equal when rows are compared, and the row order is unspecified.
+     * <p>Two NULL values count as equal when rows are compared.
      *
      * @param other a table with the same column names, in any order
      * @return a lazy table with the column order of this table
@@ -358,7 +362,7 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Returns the distinct rows of this table that do not occur in the other table. Columns are matched by name.
      *
-     * <p>Two NULL values count as equal when rows are compared, and the row order is unspecified.
+     * <p>Two NULL values count as equal when rows are compared.
      *
      * @param other a table with the same column names, in any order
      * @return a lazy table with the column order of this table
@@ -369,7 +373,7 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     /**
-     * Returns a table without duplicate rows, in unspecified order.
+     * Returns a table without duplicate rows. It does not keep their order.
      *
      * <p>All columns are compared, and two NULL values count as equal. To keep one row per key instead, use
      * {@link #dropDuplicates}.
@@ -379,8 +383,7 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     /**
-     * Keeps the first row of each key, in the order of this table. Sort first to choose the row, and always after an
-     * operation with unspecified row order, such as a join.
+     * Keeps the first row of each key, in the order of this table. Sort first to choose the row.
      *
      * <p>Two NULL values count as equal, and the remaining rows keep their order.
      *
@@ -451,8 +454,8 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Sorts the rows by the named columns, with NULL last.
      *
-     * <p>Later keys break ties in earlier keys, as in {@code orderBy("city", "price desc")}. The order of rows that tie
-     * in all keys is unspecified. To sort by an expression or place NULL first, use {@link #orderBy(SortOrder...)}.
+     * <p>Later keys break ties in earlier keys, as in {@code orderBy("city", "price desc")}. Rows that tie
+     * in all keys keep their order. To sort by an expression or place NULL first, use {@link #orderBy(SortOrder...)}.
      *
      * @param keys column names, each optionally followed by {@code asc} (the default) or {@code desc}
      * @see #top
@@ -462,8 +465,7 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     /**
-     * Sorts the rows by the given keys. Later filters, limits and computed columns preserve the order, unless they use
-     * a window function. The order of tied rows is unspecified.
+     * Sorts the rows by the given keys. Rows that tie in all keys keep their order.
      *
      * @param keys the sort keys, most significant first; NULL sorts last unless {@link SortOrder#nullsFirst()} is set
      * @see #top
@@ -475,8 +477,7 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Returns a table with at most the given number of rows, taken from the start of this table.
      *
-     * <p>After an operation with unspecified row order, such as a join, sort first to get a repeatable result. Unlike
-     * {@link TableActions#head}, this method does not run the query.
+     * <p>Unlike {@link TableActions#head}, this method does not run the query.
      *
      * @param rows the maximum number of rows; zero returns an empty table with the same columns
      * @throws IllegalArgumentException if the number is negative
@@ -488,7 +489,7 @@ public sealed class Table extends TableActions permits CachedTable {
     /**
      * Returns the first rows in the given order, without sorting the entire table.
      *
-     * <p>If rows tie at the limit, it is unspecified which of the tied rows are kept.
+     * <p>If rows tie at the limit, the earlier ones are kept.
      *
      * <pre>{@code
      * Tables.in(akkord).csv("sales.csv").top(10, Exprs.desc("price")).show();

@@ -156,7 +156,7 @@ public abstract sealed class TableActions permits Table {
      */
     public List<Row> rows() {
         return asJob(table -> {
-            Query query = table.plan();
+            Query query = table.planInOrder();
             return TableTasks.rowsOf(Names.of(query.columns()), table.runner.compute(tasks().fetch(query)));
         });
     }
@@ -183,7 +183,7 @@ public abstract sealed class TableActions permits Table {
      */
     public <T> List<T> toList(Class<T> type) {
         return asJob(table -> {
-            Query query = table.plan();
+            Query query = table.planInOrder();
             Function<List<@Nullable Object>, T> maker = maker(type, query);
             return table.runner.compute(tasks().fetch(query)).rows().stream()
                     .map(maker)
@@ -339,6 +339,12 @@ public abstract sealed class TableActions permits Table {
     Query plan() {
         return runner.planReading(relation, true);
     }
+
+    /** Plans for rows that may be paired by their positions with those of another action. */
+    Query planInOrder() {
+        return runner.orderingAllRows().planReading(relation, true);
+    }
+
 
     @SuppressWarnings({"unchecked", "NullAway"
     }) // it makes what it is asked for; only a single column gives nulls, as it has them

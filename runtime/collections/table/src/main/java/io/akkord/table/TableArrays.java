@@ -105,7 +105,7 @@ public final class TableArrays {
 
     /**
      * Returns a lazy table with the rows of a matrix, or with the elements of a vector as its only column. The array is
-     * recomputed for each query. NaN stays NaN.
+     * recomputed for each query. NaN becomes NULL, as {@link #matrix} makes NaN of NULL.
      *
      * <pre>{@code
      * Table squares = TableArrays.table(Tables.in(akkord), io.akkord.array.Create.arange(6).reshape(3, 2), "x", "y");

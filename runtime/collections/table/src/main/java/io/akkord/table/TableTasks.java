@@ -29,7 +29,7 @@ public final class TableTasks {
 
     /** Returns a task that collects all rows, subject to the limit of {@link Tables#withResultBytes}. */
     public Task<List<Row>> rows() {
-        Query query = table.asJob(Table::plan);
+        Query query = table.asJob(Table::planInOrder);
         return Task.combine(TableTasks::rowsOf, Names.of(query.columns()), fetch(query));
     }
 
@@ -52,7 +52,7 @@ public final class TableTasks {
      * number of partitions is fixed.
      */
     Query query() {
-        return table.asJob(attempt -> attempt.runner.planReading(attempt.relation, false));
+        return table.asJob(attempt -> attempt.runner.orderingAllRows().planReading(attempt.relation, false));
     }
 
     Task<Batch> fetch(Query query) {

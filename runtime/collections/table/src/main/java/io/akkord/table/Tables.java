@@ -79,7 +79,7 @@ public final class Tables {
                 new QueryLabels(),
                 SqlContext.DEFAULT,
                 Optional.empty(),
-                false,
+                false, false,
                 Optional.empty()));
     }
 

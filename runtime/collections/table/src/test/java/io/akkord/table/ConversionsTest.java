@@ -100,7 +100,7 @@ class ConversionsTest extends WithTables {
                         .rows())
                 .hasToString("[{column0=false}, {column0=true}, {column0=true}]");
         assertThat(lines(TableArrays.table(tables, TableArrays.matrix(orders.select("discount"), DType.FLOAT))))
-                .containsExactly("0.5", "0.0", "0.25", "NaN", "0.0");
+                .containsExactly("0.5", "0.0", "0.25", "NULL", "0.0");
         assertRefused(() -> TableArrays.table(tables, matrix, "x"), "2 columns");
         assertRefused(() -> TableArrays.table(tables, matrix.reshape(1, 3, 2)), "[1, 3, 2]");
     }

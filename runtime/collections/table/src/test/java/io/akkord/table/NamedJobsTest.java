@@ -100,24 +100,26 @@ class NamedJobsTest extends WithTables {
     }
 
     @Test
-    void aFinishedJobWarnsOfChangedInputsAndALostOutput() throws IOException {
+    void aFinishedJobRefusesChangedInputsAndALostOutput() throws IOException {
         put("in/a.csv", "amount\n10\n");
         List<StoredFile> files = load(input().named("job"));
 
         assertThat(load(input().named("job"))).isEqualTo(files);
         assertThat(warnings).isEmpty();
 
+        Runnable again = () -> load(input().named("job"));
         put("in/late.csv", "amount\n5\n");
-        assertThat(load(input().named("job"))).isEqualTo(files);
+        assertOutdated(again, "\"job\"", at("in") + " has changed", "late.csv is new", "rerunIfChanged()");
         assertThat(output()).containsExactly("10");
+        Storage.unguarded().delete(at("in/late.csv"));
         Storage.unguarded().delete(at("out"));
-        load(input().named("job"));
+        assertOutdated(again, at("out") + " was changed or deleted");
         Storage.unguarded().delete(at("in"));
-        load(input().named("job"));
+        assertOutdated(again, "cannot be compared", "no such file");
+    }
 
-        assertThat(warnings.get(0)).contains("\"job\"", at("in") + " has changed", "rerunIfChanged()");
-        assertThat(warnings.get(1)).contains(at("in") + " has changed", at("out") + " was changed or deleted");
-        assertThat(warnings.get(2)).contains("cannot be compared", "no such file");
+    private static void assertOutdated(Runnable action, String... words) {
+        assertThatThrownBy(action::run).isInstanceOf(GraphRejectedException.class).hasMessageContainingAll(words);
     }
 
     @Test
@@ -153,8 +155,7 @@ class NamedJobsTest extends WithTables {
         assertThat(warnings).isEmpty();
 
         put("in/day=1/b.csv", "amount\n30\n");
-        assertThat(count.get()).isOne();
-        assertThat(warnings).hasSize(1);
+        assertOutdated(count::get, "b.csv is new");
     }
 
     private Table increment() {
@@ -210,9 +211,8 @@ class NamedJobsTest extends WithTables {
         assertThat(output()).containsExactly("2");
 
         overwriteOften();
-        assertThat(load(job)).isEqualTo(files);
+        assertOutdated(() -> load(job), "has written its result", "was changed or deleted");
         assertThat(output()).containsExactly("7");
-        assertThat(warnings).singleElement().asString().contains("was changed or deleted");
     }
 
     private void overwriteOften() {
@@ -257,8 +257,8 @@ class NamedJobsTest extends WithTables {
         assertThat(write.get()).isEqualTo(files);
         assertThat(warnings).isEmpty();
         put("in/0.csv", "amount\n100\n");
-        assertThat(input().where("amount > 0").named("count").count()).isEqualTo(count);
-        assertThat(warnings).singleElement().asString().contains(at("in") + " has changed");
+        assertThat(count).isPositive();
+        assertOutdated(input().where("amount > 0").named("count")::count, at("in") + " has changed");
     }
 
     static String nightly(String in) throws IOException {

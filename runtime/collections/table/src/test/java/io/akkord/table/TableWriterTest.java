@@ -84,6 +84,18 @@ class TableWriterTest extends WithTables {
     }
 
     @Test
+    void cachedRowsReplaceDataThatTheirQueryCannotReadOnlyOnceItIsDeleted() throws IOException {
+        Path file = Files.writeString(directory.resolve("a.csv"), "id\n1\n");
+        Table cached = tables.csv(file.toString()).select("id").named("ids").cache();
+        Files.writeString(file, "key\n2\n");
+
+        assertRefused(() -> cached.write().overwrite().file(file.toString()), "changed by another writer");
+        Files.delete(file);
+        assertThat(cached.write().overwrite().file(file.toString())).isOne();
+    }
+
+
+    @Test
     void aSingleFileThatAnotherWriterChangesMeanwhileIsKept() throws IOException {
         Path file = Files.writeString(directory.resolve("a.csv"), "id\n1\n");
         Files.writeString(directory.resolve("input.csv"), "id;day\n2;01/31/2026\n");

@@ -32,6 +32,9 @@ public final class EarlierValues implements OldValues {
             "io.akkord.image.TiffParts#join",
             "joinReplacement");
 
+    /** It kept NaN, of which today's makes NULL. */
+    private static final String ROWS_OF_ARRAY = "io.akkord.table.internal.convert.ArrayRows#stored";
+
     @Override
     public Optional<Object> read(String className, int shape, Supplier<@Nullable Object> next, Records records) {
         return StoredShapes.of(className)
@@ -104,7 +107,8 @@ public final class EarlierValues implements OldValues {
 
     @Override
     public OperationSpec withStoredMeaning(OperationSpec operation) {
-        String method = REPLACING.get(operation.className() + "#" + operation.methodName());
+        String name = operation.className() + "#" + operation.methodName();
+        String method = name.equals(ROWS_OF_ARRAY) ? "storedWithNaN" : REPLACING.get(name);
         return method == null ? operation : operation.withMethodName(method);
     }
 

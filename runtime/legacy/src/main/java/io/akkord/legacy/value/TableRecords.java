@@ -77,6 +77,9 @@ final class TableRecords {
             entry(SOURCE + "parquet.FooterSource", WITHOUT_OPTIONS),
             entry(SOURCE + "sql.GlobSource", WITHOUT_OPTIONS),
             entry(
+                    SOURCE + "file.FileSet",
+                    RecordChange.ofMembers(files -> files, files -> files.without("refusesHiddenData"))),
+            entry(
                     SOURCE + "text.TextSettings",
                     RecordChange.ofMembers(TableRecords::readText, TableRecords::writeText)),
             entry(
@@ -90,7 +93,7 @@ final class TableRecords {
                     SOURCE + "csv.CsvSettings",
                     RecordChange.ofMembers(
                             settings -> settings.with("notNull", List.of()),
-                            settings -> settings.without(CSV_MEMBERS))),
+                            settings -> settings.without(CSV_MEMBERS).without("keepsSpacesOfText", "keepsRowsOfNulls"))),
             entry(SOURCE + "csv.CsvFormat", RecordChange.ofMembers(format -> format, TableRecords::writeCsv)),
             entry(CSV_READER, new RecordChange(TableRecords::readCsv, present -> present)),
             entry(CSV_EXTRAS, RecordChange.MERGED),
@@ -102,6 +105,11 @@ final class TableRecords {
             entry(
                     "io.akkord.table.stage.Input",
                     RecordChange.ofMembers(PlanRecords::readInput, PlanRecords::writeInput)),
+            entry(
+                    "io.akkord.table.plan.Planner$Request",
+                    RecordChange.ofMembers(
+                            request -> request.with("seeds", Map.of()),
+                            request -> request.without("ordersAllRows", "seeds"))),
             entry("io.akkord.table.stage.Plan", RecordChange.ofMembers(PlanRecords::readPlan, PlanRecords::writePlan)),
             entry(
                     "io.akkord.table.plan.Definition$EachPartition",

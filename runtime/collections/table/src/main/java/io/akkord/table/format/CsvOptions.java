@@ -130,12 +130,18 @@ public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> 
         return with("null_padding", areFilled);
     }
 
-    /** Sets whether a row without values becomes a row of NULLs. By default, empty rows are skipped. */
+    /**
+     * Sets whether a row without values becomes a row of NULLs. By default, it does if it has a cell for each column, as
+     * an empty line has in a file with one column.
+     */
     public CsvOptions withKeepEmptyRows(boolean areKept) {
         return with("keep_empty_rows", areKept);
     }
 
-    /** Sets whether spaces around a cell are removed. Spaces inside quotes are always kept. The default is true. */
+    /**
+     * Sets whether spaces around a cell are removed. By default, they are kept in text, and ignored around names,
+     * quotes and other values. Spaces inside quotes are always kept.
+     */
     public CsvOptions withTrim(boolean areRemoved) {
         return with("trim", areRemoved);
     }

@@ -55,6 +55,16 @@ public record JdbcOptions(List<Option> given) {
     }
 
     /**
+     * Sets whether the ranges of {@link #withSplitBy} are read from one snapshot of the database, which is the default.
+     * With {@code false}, all workers read them, each in a transaction of its own. Use that only for rows that do not
+     * change meanwhile, because one could be read twice or missed.
+     */
+    public JdbcOptions withSnapshot(boolean isShared) {
+        return with("snapshot", isShared);
+    }
+
+
+    /**
      * Sets whether filters, the column selection and the limit are pushed down into the database query. The default is
      * true.
      */

@@ -1,5 +1,7 @@
 package io.akkord.formats.json;
 
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.impl.PropertyValueBuffer;
 import io.akkord.api.internal.UnicodeText;
@@ -16,16 +18,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Warns if an optional component stays empty while a field of a similar name is ignored. This is no error, because the two may be
- * unrelated. Safe for use by several threads.
+ * Refuses a record if an optional component stays empty while a field of a similar name is ignored. Safe for use by several
+ * threads.
  */
 final class Misspellings {
-    private static final System.Logger LOG = System.getLogger(Misspellings.class.getName());
+
     private static final Set<Class<?>> OPTIONAL =
             Set.of(Optional.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class);
 
-    /** A later job in the same process is warned again. */
-    private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(10);
+
 
     private static final int MAX_SHOWN_CHARS = 100;
 
@@ -33,7 +34,7 @@ final class Misspellings {
     record Suspect(String field, SettableBeanProperty component) {}
 
     private final Map<String, List<Suspect>> suspectsByField = new ConcurrentHashMap<>();
-    private final Map<String, Long> warnedNanos = new ConcurrentHashMap<>();
+
 
     List<Suspect> suspects(String ignored, Collection<SettableBeanProperty> components) {
         List<Suspect> suspects = suspectsByField.get(ignored);
@@ -50,22 +51,19 @@ final class Misspellings {
         return suspects;
     }
 
-    void warnOfEmpty(List<Suspect> suspects, PropertyValueBuffer values, Class<?> type) {
+    static void refuseEmpty(List<Suspect> suspects, PropertyValueBuffer values, DeserializationContext context)
+            throws JsonMappingException {
         for (Suspect suspect : suspects) {
-            String name = suspect.component.getName();
-            if (!values.hasParameter(suspect.component) && isDue(name)) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "The component " + name + " of " + type.getName() + " stays empty, while the field "
+            if (!values.hasParameter(suspect.component)) {
+                throw JsonMappingException.from(
+                        context,
+                        "the component " + suspect.component.getName() + " would stay empty, while the field "
                                 + UnicodeText.abbreviate(suspect.field.replaceAll("\\p{Cc}", " "), MAX_SHOWN_CHARS, "…")
-                                + " is ignored; rename the component, or list the field in @JsonIgnoreProperties");
+                                + " is ignored; rename the component, add one for the field, or list the field in"
+                                + " @JsonIgnoreProperties");
             }
         }
     }
 
-    private boolean isDue(String component) {
-        long now = System.nanoTime();
-        Long last = warnedNanos.putIfAbsent(component, now);
-        return last == null || (now - last > BETWEEN_WARNINGS.toNanos() && warnedNanos.replace(component, last, now));
-    }
+
 }

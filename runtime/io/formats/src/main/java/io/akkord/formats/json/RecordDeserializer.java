@@ -87,7 +87,7 @@ final class RecordDeserializer extends BeanDeserializer {
         if (!similar.isEmpty()) {
             assignSimilar(similar, values, context);
         }
-        misspellings.warnOfEmpty(suspects, values, handledType());
+        Misspellings.refuseEmpty(suspects, values, context);
         return _propertyBasedCreator.build(context, values);
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.formats.json;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -35,20 +36,17 @@ class JsonTextTest {
     record Contact(String name, Optional<String> emial, Optional<String> phone, Optional<String> address) {}
 
     @Test
-    void anOptionalComponentThatStaysEmptyBesideASimilarFieldIsReportedOnce() throws IOException {
-        List<String> warnings = new ArrayList<>();
-        Logger log = Logger.getLogger(Misspellings.class.getName());
-        log.setFilter(line -> !warnings.add(line.getMessage()));
+    void anOptionalComponentMustNotStayEmptyBesideASimilarField() throws IOException {
         byte[] json = "{'name':'Ada','email':'a','age':3,'address2':'b','address':'c'}"
                 .replace('\'', '"')
                 .getBytes(UTF_8);
-        try {
-            JsonText.parse(Contact.class, json);
-            JsonText.parse(Contact.class, json);
-        } finally {
-            log.setFilter(null);
-        }
 
-        assertThat(warnings).singleElement().asString().contains("component emial", "field email");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> JsonText.parse(Contact.class, json))
+                .withMessageContainingAll("component emial", "field email", "@JsonIgnoreProperties");
+        assertThat(JsonText.parse(Unrelated.class, json)).isEqualTo(new Unrelated(Optional.empty(), Optional.of("c")));
     }
+
+    @JsonIgnoreProperties("email")
+    record Unrelated(Optional<String> emial, Optional<String> address) {}
 }

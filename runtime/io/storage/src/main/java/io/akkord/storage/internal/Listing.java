@@ -22,8 +22,9 @@ import java.util.stream.Collectors;
  * The committed files that a pattern means.
  *
  * @param warnings sentences about what the user may have meant differently, such as data files with hidden names
+ * @param doubt why a reader of complete data should refuse the pattern
  */
-public record Listing(List<StoredFile> files, List<String> warnings) {
+public record Listing(List<StoredFile> files, List<String> warnings, Optional<String> doubt) {
     private static final int MOST_WALKS = 10;
 
     /** What Hadoop, Spark, their relatives and macOS put beside data. */
@@ -44,7 +45,7 @@ public record Listing(List<StoredFile> files, List<String> warnings) {
     private static Listing of(Storage storage, String pattern, boolean needsAllParts) throws IOException {
         Location location = Location.of(pattern);
         return location.isWeb()
-                ? new Listing(List.of(Previews.takeOrStat(storage, pattern)), List.of())
+                ? new Listing(List.of(Previews.takeOrStat(storage, pattern)), List.of(), Optional.empty())
                 : of(
                         StorageAccess.INSTANCE.store(storage, location),
                         StorageAccess.INSTANCE.guard(storage),
@@ -90,7 +91,8 @@ public record Listing(List<StoredFile> files, List<String> warnings) {
                         stored(committed.stream()
                                 .filter(file -> needsAllParts || !file.isDisplaced())
                                 .toList()),
-                        List.copyOf(warnings));
+                        List.copyOf(warnings),
+ doubt(walk));
             }
             before = after;
         }
@@ -154,6 +156,20 @@ public record Listing(List<StoredFile> files, List<String> warnings) {
                         + " left out, because names that begin with _ or . are hidden; to read them, spell that character in the"
                         + " pattern, as in {*,_*}");
     }
+
+    /** DuckDB reads such a file and Spark skips it, so only the user knows what is meant. */
+    private static Optional<String> doubt(Walk walk) {
+        Set<String> endings = walk.files().stream().map(Listing::ending).collect(Collectors.toSet());
+        return walk.hidden().stream()
+                .filter(entry -> !entry.isFolder() && entry.size() > 0 && endings.contains(ending(entry)))
+                .map(Entry::location)
+                .filter(file -> file.name().startsWith("_")
+                        && !BOOKKEEPING.matcher(file.name()).matches())
+                .findFirst()
+                .map(file -> file + " looks like data, but names that begin with _ are hidden; write {*,_*} in the"
+                        + " pattern to read such files, or [!_]* to leave them out");
+    }
+
 
     private static String ending(Entry entry) {
         String name = entry.location().name();

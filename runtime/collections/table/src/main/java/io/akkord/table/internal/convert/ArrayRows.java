@@ -43,7 +43,18 @@ public final class ArrayRows {
         return type.endsWith("]") ? Integer.parseInt(type, type.lastIndexOf('[') + 1, type.length() - 1, 10) : 1;
     }
 
+    /** Stores the rows of a chunk, with NULL for NaN. */
     public static Partition stored(List<Column> columns, Block chunk) throws SQLException, IOException {
+        return store(columns, chunk, true);
+    }
+
+    /** Like {@link #stored}, but NaN stays NaN. Converted graphs name it. */
+    public static Partition storedWithNaN(List<Column> columns, Block chunk) throws SQLException, IOException {
+        return store(columns, chunk, false);
+    }
+
+    private static Partition store(List<Column> columns, Block chunk, boolean isNaNMissing)
+            throws SQLException, IOException {
         int width = columns.size();
         boolean isFloating = chunk.dtype().isFloating();
         try (Workspace workspace = Workspace.open();
@@ -57,8 +68,9 @@ public final class ArrayRows {
                     .toList();
             for (int first = 0; first < chunk.size(); first += width) {
                 for (int column = 0; column < width; column++) {
-                    if (isFloating) {
-                        buffers.get(column).addDouble(chunk.element(first + column));
+                    if (isFloating && isNaNMissing && Double.isNaN(chunk.element(first + column))) {
+ buffers.get(column).addNull();
+ } else if (isFloating) { buffers.get(column).addDouble(chunk.element(first + column));
                     } else {
                         buffers.get(column).addLong(chunk.wholeElement(first + column));
                     }

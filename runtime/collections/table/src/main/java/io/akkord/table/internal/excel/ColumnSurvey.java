@@ -1,5 +1,7 @@
 package io.akkord.table.internal.excel;
 
+import io.akkord.table.internal.source.cell.NumbersInText;
+import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.source.cell.CellType;
 import io.akkord.table.internal.source.cell.Cells;
 import io.akkord.table.internal.source.file.ColumnNames;
@@ -19,7 +21,9 @@ final class ColumnSurvey {
     /** The first cell of each kind, with its place. */
     private final Map<Cell.Kind, String> examples = new EnumMap<>(Cell.Kind.class);
 
-    private String firstMissing = "";
+    private final NumbersInText asText = new NumbersInText();
+
+ private String firstMissing = "";
     private String firstFaulty = "";
     private long faulty;
     private boolean hasWords;
@@ -42,7 +46,10 @@ final class ColumnSurvey {
             firstFaulty = faulty++ == 0 ? cell + " of " + place : firstFaulty;
         } else {
             hasWords = hasWords || (cell.isText() && !Cells.looksLikeValue(cell.text()));
-            if (!examples.containsKey(cell.kind())) {
+            if (cell.isText()) {
+ asText.add(cell.text());
+ }
+ if (!examples.containsKey(cell.kind())) {
                 examples.put(cell.kind(), cell + " of " + place);
             }
         }
@@ -55,6 +62,7 @@ final class ColumnSurvey {
         firstFaulty = faulty == 0 ? later.firstFaulty : firstFaulty;
         faulty += later.faulty;
         hasWords |= later.hasWords;
+ asText.addAll(later.asText);
         return this;
     }
 
@@ -72,10 +80,12 @@ final class ColumnSurvey {
         CellType type = given.orElseGet(
                 () -> examples.isEmpty() && !settings.isEmptyText() ? CellType.of("DOUBLE") : commonType());
         boolean isText = type.equals(CellType.VARCHAR);
-        if (isText && given.isEmpty() && !examples.isEmpty() && (examples.size() > 1 || !hasWords)) {
+        if (isText && given.isEmpty() && !examples.isEmpty() && (examples.size() > 1 || !hasWords || asText.misleads())) {
             guesses.add(column + " is text because "
                     + (examples.size() > 1 ? "it mixes " : "the sheet stores it so, as it does ")
-                    + String.join(" and ", examples.values()) + "; to override, set types");
+                    + String.join(" and ", examples.values())
+                    + (examples.containsKey(Cell.Kind.WHOLE) || examples.containsKey(Cell.Kind.NUMBER) || asText.misleads() ? DriftedTypes.NUMBERS_AS_TEXT : "")
+                    + "; to override, set types");
         }
         if (!isText && !firstMissing.isEmpty()) {
             guesses.add(

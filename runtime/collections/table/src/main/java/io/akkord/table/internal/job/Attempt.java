@@ -153,6 +153,12 @@ final class Attempt implements Runner.Observer {
     }
 
     @Override
+    public String noted(String name, String text) {
+        return graphs.note(name, text);
+    }
+
+
+    @Override
     public Query planning(Runner runner, Supplier<Query> recorded, Supplier<Query> fresh) {
         Inputs planned = new Inputs(runner, isOwn, fresh);
         inputs.add(planned);

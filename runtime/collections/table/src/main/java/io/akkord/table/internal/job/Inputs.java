@@ -1,5 +1,9 @@
 package io.akkord.table.internal.job;
 
+import io.akkord.api.internal.Redaction;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.Map;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.storage.StoredFile;
@@ -52,8 +56,8 @@ final class Inputs {
         return runner.step("inputs").name().orElseThrow();
     }
 
-    /** Returns the labels of the sources that have changed. Fails if the query cannot be planned any more. */
-    List<String> changed() {
+    /** Says which sources have changed. Fails if the query cannot be planned any more. */
+    List<String> changes() {
         List<String> before =
                 plan == null ? List.of(graphs().note(note()).orElse(OWN).split(" ")) : versions(plan);
         if (before.stream().allMatch(OWN::equals)) {
@@ -63,8 +67,28 @@ final class Inputs {
         List<String> after = versions(now);
         return IntStream.range(0, after.size())
                 .filter(i -> i >= before.size() || !after.get(i).equals(before.get(i)))
-                .mapToObj(i -> now.sources().get(i).listing().facts().label())
+                .mapToObj(i -> "its input " + now.sources().get(i).listing().facts().label() + " has changed" + firstDifference(now, i))
                 .toList();
+    }
+
+    private String firstDifference(Query now, int source) {
+        if (plan == null || source >= plan.sources().size()) {
+            return "";
+        }
+        Map<String, StoredFile> before = files(plan, source);
+        Map<String, StoredFile> after = files(now, source);
+        return Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .filter(url -> !isOwn.test(url) && !Objects.equals(before.get(url), after.get(url)))
+                .findFirst()
+                .map(url -> " (" + Redaction.message(url)
+                        + (!before.containsKey(url) ? " is new" : after.containsKey(url) ? " differs" : " is gone") + ")")
+                .orElse("");
+    }
+
+    private static Map<String, StoredFile> files(Query query, int source) {
+        Map<String, StoredFile> files = new TreeMap<>();
+        ListedValues.of(query.sources().get(source).listing()).files().forEach(file -> files.put(file.url(), file));
+        return files;
     }
 
     /** Returns the labels of the sources that have no version. */

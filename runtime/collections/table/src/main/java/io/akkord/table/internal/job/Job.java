@@ -187,7 +187,7 @@ public final class Job<R> {
         return attempt.rerun();
     }
 
-    /** Compares the result with the present state of its inputs and its output, and warns unless it is to be replaced. */
+    /** Compares the result with the present state of its inputs and its output, and refuses it if they differ. */
     private boolean isToBeRerun(R result) {
         if (!attempt.isNamed()) {
             return false;
@@ -200,31 +200,41 @@ public final class Job<R> {
         try {
             changes.addAll(action.lostOutput(attempt, result));
             for (Inputs inputs : origin.inputs()) {
-                inputs.changed().forEach(label -> changes.add("its input " + label + " has changed"));
+                changes.addAll(inputs.changes());
             }
         } catch (TableException unknown) {
             if (mayRerun() || NamedGraphs.isCancellation(unknown)) {
                 throw unknown;
             }
-            warn("it cannot be compared with the present data (" + unknown.getMessage() + ")", "");
+            changes.add("it cannot be compared with the present data (" + unknown.getMessage() + ")");
         }
         if (!changes.isEmpty() && mayRerun()) {
             return true;
         }
         if (!changes.isEmpty()) {
-            warn(String.join(", and ", changes.stream().distinct().toList()), " or call rerunIfChanged()");
+            refuse(String.join(", and ", changes.stream().distinct().toList()));
         }
         origin.inputs().stream()
                 .flatMap(inputs -> inputs.databases().stream())
                 .distinct()
-                .forEach(database -> warn("changes in " + database + " cannot be detected", ""));
+                .forEach(database -> warn("changes in " + database + " cannot be detected"));
         return false;
     }
 
+    /** A workflow that has gone on with such a result must do so again when it is replayed. */
+    private void refuse(String problem) {
+        String job = runner.name().orElseThrow();
+        if (Recorded.patched("the refusal of the outdated table job " + job)) {
+            throw new GraphRejectedException("the job \"" + job + "\" has " + (action.writes() ? "written" : "computed")
+                    + " its result, but " + problem + "; to run it again, use a new name or call rerunIfChanged()");
+        }
+        warn(problem);
+    }
+
     /** A program that only wanted to silence the guesses about its files must still see this. */
-    private void warn(String problem, String option) {
+    private void warn(String problem) {
         String warning = "the job \"" + runner.name().orElseThrow() + "\" returns the result of an earlier run, but "
-                + problem + "; to run it again, use a new name" + option;
+                + problem + "; to run it again, use a new name";
         runner.notices().warn(warning);
         if (!(runner.notices() instanceof Notices.Logged)) {
             new Notices.Logged().warn(warning);

@@ -1,5 +1,6 @@
 package io.akkord.table.internal.operand;
 
+import java.util.function.Predicate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.table.internal.plan.syntax.Dialect;
@@ -15,10 +16,10 @@ import java.util.function.UnaryOperator;
  *
  * @param parameters by the names of their variables
  */
-record Syntax(Dialect dialect, Map<String, Parameter> parameters) {
+public record Syntax(Dialect dialect, Map<String, Parameter> parameters) {
 
     /** Returns the expression of a template, in which the columns {@code a}, {@code b} and so on stand for the operands. */
-    JsonNode build(String template, JsonNode... operands) {
+    public JsonNode build(String template, JsonNode... operands) {
         return substitute(dialect.parse("SELECT " + template).at("/select_list/0"), List.of(operands));
     }
 
@@ -49,12 +50,20 @@ record Syntax(Dialect dialect, Map<String, Parameter> parameters) {
      * @param rule returns its argument for a node that it does not know, and rewrites the children of any other itself
      */
     JsonNode rewrite(JsonNode tree, UnaryOperator<JsonNode> rule) {
+        return rewrite(tree, _ -> false, rule);
+    }
+
+    /** The same, except within the nodes that are spared. */
+    public JsonNode rewrite(JsonNode tree, Predicate<JsonNode> isSpared, UnaryOperator<JsonNode> rule) {
+        if (isSpared.test(tree)) {
+            return tree;
+        }
         JsonNode replaced = tree.has("class") ? rule.apply(tree) : tree;
         if (!replaced.equals(tree)) {
             ObjectNode named = Trees.withoutAlias(replaced);
             return tree.has("alias") ? named.set("alias", tree.get("alias")) : named;
         }
-        JsonNode copy = Trees.mapChildren(tree, child -> rewrite(child, rule));
+        JsonNode copy = Trees.mapChildren(tree, child -> rewrite(child, isSpared, rule));
         for (int i = 0; i < tree.path("select_list").size(); i++) {
             JsonNode before = tree.path("select_list").get(i);
             ObjectNode after = (ObjectNode) copy.path("select_list").get(i);

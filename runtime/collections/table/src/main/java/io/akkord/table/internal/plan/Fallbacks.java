@@ -1,5 +1,6 @@
 package io.akkord.table.internal.plan;
 
+import io.akkord.table.internal.plan.exchange.Ordered;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.plan.exchange.Fragment;
 import io.akkord.table.internal.plan.exchange.Stages;
@@ -41,7 +42,7 @@ final class Fallbacks {
      * Returns what {@code spread} plans, or else one task. The whole query is {@link NotDistributable} if that
      * cannot be planned either, or if it has no table with several partitions.
      */
-    Fragment plan(QueryWalk walk, JsonNode query, Supplier<Fragment> spread) {
+    Ordered plan(QueryWalk walk, JsonNode query, Supplier<Ordered> spread) {
         Stages stages = walk.stages();
         int before = stages.all().size();
         if (!failures.containsKey(query)) {
@@ -64,7 +65,7 @@ final class Fallbacks {
         try {
             Fragment rows = new OneTask(walk).plan(query);
             explainLastStage(stages, reason);
-            return rows;
+ return Ordered.of(rows, true, Ordered.NO_SOURCE);
         } catch (NotDistributable cause) {
             isAbandoned = true;
             throw new NotDistributable(reason);

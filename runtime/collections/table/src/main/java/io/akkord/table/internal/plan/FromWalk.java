@@ -1,5 +1,7 @@
 package io.akkord.table.internal.plan;
 
+import io.akkord.table.internal.plan.exchange.Stages;
+import io.akkord.table.internal.plan.exchange.Ordered;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.plan.exchange.Fragment;
@@ -32,7 +34,7 @@ record FromWalk(QueryWalk query, Scope scope) {
             Set.of("range", "generate_series", "unnest", "json_each", "json_tree");
 
     /** @param needed the columns that are named further up */
-    Fragment from(JsonNode select, Set<JsonNode> needed, boolean needsOrder) {
+    Ordered from(JsonNode select, Set<JsonNode> needed, boolean needsOrder) {
         JsonNode table = select.path("from_table");
         return walk(
                 table,
@@ -43,21 +45,31 @@ record FromWalk(QueryWalk query, Scope scope) {
                         : WindowSyntax.limits(select.path("where_clause"), columns(table)));
     }
 
-    private Fragment walk(JsonNode table, Set<JsonNode> needed, boolean needsOrder, Map<Integer, Long> limits) {
+    private Ordered walk(JsonNode table, Set<JsonNode> needed, boolean needsOrder, Map<Integer, Long> limits) {
         NotDistributable.when(table.hasNonNull("sample"), "a sample within a join");
-        Fragment all = switch (Trees.type(table)) {
-            case "JOIN" -> join(table, needed);
-            case "SUBQUERY" -> named(columns(table), subquery(table.at("/subquery/node"), needsOrder, limits));
-            case "BASE_TABLE" -> scan(table, commonTable(table), needed);
+        Ordered all = switch (Trees.type(table)) {
+            case "JOIN" -> join(table, needed, needsOrder);
+            case "SUBQUERY" -> {
+                Ordered rows = subquery(table.at("/subquery/node"), needsOrder, limits);
+                yield rows.after(named(columns(table), rows.rows()));
+            }
+            case "BASE_TABLE" -> query.scanned(table, scan(table, commonTable(table), needed), needsOrder);
             case "TABLE_FUNCTION" ->
                 query.storedTable(table)
-                        .map(stored -> scan(table, stored, needed))
-                        .orElseGet(() -> function(table));
-            case "EMPTY" -> Fragment.constant(Expression.around("(SELECT true)", List.of()), List.of(), 1);
+                        .map(stored -> query.scanned(table, scan(table, stored, needed), needsOrder))
+                        .orElseGet(() -> generated(function(table), needsOrder));
+            case "EMPTY" ->
+                generated(Fragment.constant(Expression.around("(SELECT true)", List.of()), List.of(), 1), needsOrder);
             default -> throw new NotDistributable(Trees.type(table));
         };
-        return all.keep(
-                all.fields().stream().filter(scope.fields(needed)::contains).toList());
+        return all.after(all.rows()
+                .keep(all.rows().fields().stream()
+                        .filter(scope.fields(needed)::contains)
+                        .toList()));
+    }
+
+    private static Ordered generated(Fragment rows, boolean needsOrder) {
+        return Ordered.of(rows, needsOrder, Ordered.NO_SOURCE);
     }
 
     private static List<JsonNode> columns(JsonNode table) {
@@ -96,7 +108,7 @@ record FromWalk(QueryWalk query, Scope scope) {
         return named(read.stream().map(columns::get).toList(), rows);
     }
 
-    private Fragment subquery(JsonNode select, boolean needsOrder, Map<Integer, Long> limits) {
+    private Ordered subquery(JsonNode select, boolean needsOrder, Map<Integer, Long> limits) {
         JsonNode values = select.at("/from_table/values");
         if (values.isEmpty()) {
             return query.walk(select, needsOrder, limits);
@@ -104,10 +116,12 @@ record FromWalk(QueryWalk query, Scope scope) {
         List<List<Expression>> rows =
                 Trees.elements(values).map(scope::expressions).toList();
         String sql = "(VALUES " + Sql.list(rows, row -> "(" + Sql.list(row, Expression::sql) + ")") + ")";
-        return Fragment.constant(
-                Expression.around(sql, rows.stream().flatMap(List::stream).toList()),
-                fresh(rows.getFirst().size()),
-                rows.size());
+        return generated(
+                Fragment.constant(
+                        Expression.around(sql, rows.stream().flatMap(List::stream).toList()),
+                        fresh(rows.getFirst().size()),
+                        rows.size()),
+                needsOrder);
     }
 
     private Fragment function(JsonNode table) {
@@ -141,20 +155,43 @@ record FromWalk(QueryWalk query, Scope scope) {
                 .toList();
     }
 
-    private Fragment join(JsonNode join, Set<JsonNode> neededAbove) {
+    private Ordered join(JsonNode join, Set<JsonNode> neededAbove, boolean needsOrder) {
         Set<JsonNode> arguments = Trees.columns(List.of(join.at("/right/function")));
         Set<JsonNode> needed = Trees.columns(List.of(join.path("condition")));
         needed.addAll(arguments);
         needed.addAll(neededAbove);
-        Fragment left = walk(join.path("left"), needed, true, Map.of());
-        Fragment right = walk(join.path("right"), needed, true, Map.of());
+        OrderUse use = query.orderUse();
+        Stages stages = query.stages();
+        Ordered left = walk(join.path("left"), needed, use.ofSide(join, "left", needsOrder), Map.of());
+        Ordered right = walk(join.path("right"), needed, use.ofSide(join, "right", needsOrder), Map.of());
         if (join.path("ref_type").asText().equals("POSITIONAL")) {
-            Fragment pairs = Verbatim.positional(left, right, query.stages());
-            query.fallbacks().explainLastStage(query.stages(), "a POSITIONAL join");
-            return pairs;
+            Fragment pairs = Verbatim.positional(
+                    left.arranged(stages).rows(), right.arranged(stages).rows(), stages);
+            query.fallbacks().explainLastStage(stages, "a POSITIONAL join");
+            return Ordered.of(pairs, needsOrder, Math.min(left.source(), right.source()));
         }
-        Join how = how(join, left, right);
         boolean isLateral = !scope.fields(arguments).isEmpty();
+        Ordered first = kept(join, "left", left, right);
+        Ordered second;
+        if (isLateral) {
+            // A function of each left row cannot be numbered by itself.
+            second = right.hasOrder() ? right.identifiedBy(right.rows().fields()) : right;
+        } else {
+            second = kept(join, "right", right, left);
+        }
+        return Ordered.joined(join(join, first.rows(), second.rows(), isLateral), first, second);
+    }
+
+    /** A side of a join with the keys that it gives to the order of the result. */
+    private Ordered kept(JsonNode join, String name, Ordered side, Ordered other) {
+        boolean decides = query.orderUse().isTotal()
+                || query.orderUse().onlyExtends(join, name)
+                || (side.isSorted() && side.source() <= other.source());
+        return decides ? side.pinned(query.stages()) : side.unordered();
+    }
+
+    private Fragment join(JsonNode join, Fragment left, Fragment right, boolean isLateral) {
+        Join how = how(join, left, right);
         JoinRewrites rewrites = new JoinRewrites(query.stages());
         if (how.kind() == Join.Kind.MARK) {
             Field mark = query.stages().fields().fresh("found");

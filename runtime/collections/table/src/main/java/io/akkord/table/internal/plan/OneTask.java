@@ -54,7 +54,7 @@ final class OneTask {
         }
         JsonNode subquery = tree.at("/subquery/node");
         if (!tree.path("column_name_alias").isEmpty() && subquery.isObject() && isIndependent(subquery, repeats)) {
-            return input(tree, walk.walk(subquery, true), walk.columnNames(tree));
+            return input(tree, walk.inOrder(subquery), walk.columnNames(tree));
         }
         return Trees.mapChildren(tree, child -> withInputs(child, repeats || Fallbacks.isRecursion(tree)));
     }

@@ -44,8 +44,15 @@ public final class Planner {
     /**
      * @param definitions the last is the result
      * @param partitionBytes about so much is given to one task
+     * @param ordersAllRows whether the rows of joins, groupings and set operations get an order too
+     * @param seeds of the selects that call {@code random()}, by their places
      */
-    public record Request(List<Definition> definitions, List<Binding> bindings, long partitionBytes) {}
+    public record Request(
+            List<Definition> definitions,
+            List<Binding> bindings,
+            long partitionBytes,
+            boolean ordersAllRows,
+            Map<Integer, Long> seeds) {}
 
     /**
      * A plan, with the partitions that it was made for.
@@ -58,7 +65,9 @@ public final class Planner {
     private record Text(int definition, String sql, Map<String, StoredTable> tables) {}
 
     private List<Definition> definitions;
-    private final Operands operands;
+    private final Request request;
+ private final Draws draws;
+ private final Operands operands;
     private final Workspace workspace;
     private final Dialect dialect;
     private final Stages stages;
@@ -76,7 +85,9 @@ public final class Planner {
         this.definitions = request.definitions();
         this.workspace = workspace;
         this.scans = new Scans(request.bindings().stream().noneMatch(TimeZoneBinding.class::isInstance));
-        this.dialect = new Dialect(workspace);
+        this.request = request;
+ this.dialect = new Dialect(workspace);
+ this.draws = new Draws(dialect);
         this.operands = new Operands(dialect, request.bindings());
         this.stages = new Stages(dialect, request.partitionBytes(), measurements);
     }
@@ -178,7 +189,11 @@ public final class Planner {
     }
 
     private Plan plan(List<Adaptation.Source> sources) throws SQLException {
-        definitions = AdaptedDefinitions.of(definitions, sources, operands);
+        definitions = new ArrayList<>(AdaptedDefinitions.of(definitions, sources, operands));
+        new TreeMap<>(request.seeds()).forEach((index, seed) -> {
+            Definition.Select select = (Definition.Select) definitions.get(index);
+            definitions.set(index, new Definition.Select(draws.marked(select.sql(), seed), select.tables()));
+        });
         for (int index = 0; index < definitions.size(); index++) {
             Definition definition = definitions.get(index);
             if (definition instanceof Definition.Listed listed) {
@@ -189,7 +204,7 @@ public final class Planner {
                         new Adaptation.Source(computed.facts(), computed.partitions(), 0),
                         computed.facts().isCheapToRead());
             } else if (definition instanceof Definition.EachPartition each) {
-                stored.put(index, eachPartition(each));
+                stored.put(index, eachPartition(each, index));
             }
         }
         int last = definitions.size() - 1;
@@ -197,7 +212,7 @@ public final class Planner {
         if (result == null || !result.origin().isStage()) {
             Text text = text(last);
             List<Column> columns = workspace.describe(withStandIns(text));
-            result = distribute(text, columns, rows -> stages.store(rows, columns));
+            result = distribute(text, columns, request.ordersAllRows(), rows -> stages.store(rows, columns));
         }
         return new Plan(
                 stages.all().stream()
@@ -220,15 +235,16 @@ public final class Planner {
                         isSizeKnown ? (double) facts.rows() : Double.POSITIVE_INFINITY));
     }
 
-    private StoredTable eachPartition(Definition.EachPartition each) throws SQLException {
+    private StoredTable eachPartition(Definition.EachPartition each, int index) throws SQLException {
         Text input = text(each.input());
         List<Column> given = workspace.describe(withStandIns(input));
         Optional<Layout> layout = each.layout();
         List<Column> made = workspace.describe(Sql.with(List.of(Sql.inline("input", Sql.empty(given))), each.sql()));
         StoredTable result = distribute(
-                input,
-                given,
-                rows -> stages.store(
+ input,
+ given,
+ request.ordersAllRows() || request.seeds().keySet().stream().anyMatch(drawing -> drawing > index),
+ rows -> stages.store(
                         layout.isPresent()
                                 ? layout.get().apply(rows, given, stages)
                                 : new Verbatim(stages.fields())
@@ -239,14 +255,14 @@ public final class Planner {
     }
 
     /** @param end makes a stage of the last fragment */
-    private StoredTable distribute(Text text, List<Column> columns, Function<Fragment, StoredTable> end) {
+    private StoredTable distribute(Text text, List<Column> columns, boolean isTotal, Function<Fragment, StoredTable> end) {
         int before = stages.all().size();
         try {
             JsonNode plan = enginePlan(text);
             textOrder.check(plan, text.tables().values().stream());
             Fallbacks fallbacks = new Fallbacks(plan, dialect);
             StoredTable result =
-                    end.apply(new QueryWalk(dialect, stages, standIns, scans, fallbacks, Map.of()).walk(plan, true));
+                    end.apply(new QueryWalk(dialect, stages, standIns, scans, fallbacks, draws, new OrderUse(dialect, isTotal), Map.of()).inOrder(plan));
             remarks.addAll(fallbacks.remarks());
             return result;
         } catch (NotDistributable cause) {
@@ -285,19 +301,17 @@ public final class Planner {
                 List<String> aliases = select.tables().stream()
                         .map(table -> Sql.inline(table.name(), all(table.definition())))
                         .toList();
-                selects.addFirst(Sql.name(name(index)) + " AS (" + Sql.with(aliases, select.sql()) + ")");
+                selects.addFirst(Sql.name(StandIns.name(index)) + " AS (" + Sql.with(aliases, select.sql()) + ")");
             } else {
-                tables.put(name(index), Objects.requireNonNull(stored.get(index)));
+                tables.put(StandIns.name(index), Objects.requireNonNull(stored.get(index)));
             }
         }
         return new Text(result, Sql.with(List.copyOf(selects), all(result)), tables);
     }
 
-    private static String name(int definition) {
-        return "relation#" + definition;
-    }
+
 
     private static String all(int definition) {
-        return "FROM " + Sql.name(name(definition));
+        return "FROM " + Sql.name(StandIns.name(definition));
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.table.internal.plan;
 
+import io.akkord.table.internal.plan.exchange.Ordered;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.plan.exchange.Fragment;
 import io.akkord.table.internal.plan.exchange.SetOperations;
@@ -21,21 +22,24 @@ record QueryWalk(
         StandIns standIns,
         Scans scans,
         Fallbacks fallbacks,
-        Map<String, CommonTable> commonTables) {
+ Draws draws,
+ OrderUse orderUse,
+ Map<String, CommonTable> commonTables) {
     /** An entry of a WITH clause that has been planned. */
-    record CommonTable(StoredTable rows, List<String> columns) {}
+    record CommonTable(StoredTable rows, List<String> columns, boolean isInOrder, int source) {}
 
-    /**
-     * The fragment whose fields are the columns of a query.
-     *
-     * @param needsOrder false if its rows will be sorted anew, or only counted
-     */
-    Fragment walk(JsonNode query, boolean needsOrder) {
+    /** The fragment whose fields are the columns of a query, with the rows in their order. */
+    Fragment inOrder(JsonNode query) {
+        return walk(query, true).arranged(stages).rows();
+    }
+
+    /** @param needsOrder false if the order of the rows cannot be seen */
+    private Ordered walk(JsonNode query, boolean needsOrder) {
         return walk(query, needsOrder, Map.of());
     }
 
     /** @param limits for some columns, by their places, the greatest value that the reader keeps */
-    Fragment walk(JsonNode query, boolean needsOrder, Map<Integer, Long> limits) {
+    Ordered walk(JsonNode query, boolean needsOrder, Map<Integer, Long> limits) {
         return fallbacks.plan(this, query, () -> spread(query, needsOrder, limits));
     }
 
@@ -45,6 +49,18 @@ record QueryWalk(
                 ? standIns.find(node.path("function"))
                 : commonTable(node).map(CommonTable::rows);
     }
+
+    /** Returns the rows of a {@link #storedTable} with their order. */
+    Ordered scanned(JsonNode node, Fragment rows, boolean needsOrder) {
+        return commonTable(node)
+                .map(table -> Ordered.of(rows, needsOrder && table.isInOrder(), table.source()))
+                .orElseGet(() -> Ordered.of(rows, needsOrder, standIns.placeOf(node.path("function"))));
+    }
+
+    QueryWalk using(OrderUse other) {
+        return new QueryWalk(dialect, stages, standIns, scans, fallbacks, draws, other, commonTables);
+    }
+
 
     private Optional<CommonTable> commonTable(JsonNode node) {
         return Optional.ofNullable(commonTables.get(node.path("table_name").asText()));
@@ -59,39 +75,48 @@ record QueryWalk(
         return Trees.elements(list).map(JsonNode::asText).toList();
     }
 
-    private Fragment spread(JsonNode query, boolean needsOrder, Map<Integer, Long> limits) {
+    private Ordered spread(JsonNode query, boolean needsOrder, Map<Integer, Long> limits) {
         QueryWalk inside = this;
         for (JsonNode entry : query.at("/cte_map/map")) {
-            inside = inside.withCommonTable(entry.path("key").asText(), entry.path("value"));
+            inside = inside.withCommonTable(entry, query, needsOrder);
         }
         return switch (Trees.type(query)) {
-            case "SELECT_NODE" -> new SelectWalk(inside, query).walk(needsOrder, limits);
-            case "SET_OPERATION_NODE" -> inside.setOperation(query);
+            case "SELECT_NODE" -> new SelectWalk(inside.using(orderUse.within(query)), query).walk(needsOrder, limits);
+            case "SET_OPERATION_NODE" -> inside.setOperation(query, needsOrder);
             default -> throw new NotDistributable(Trees.type(query));
         };
     }
 
     /** The engine has left only those that should be computed once. */
-    private QueryWalk withCommonTable(String name, JsonNode entry) {
+    private QueryWalk withCommonTable(JsonNode entry, JsonNode query, boolean needsOrder) {
+        String name = entry.path("key").asText();
+        OrderUse use = Trees.contains(query, Draws::isDraw) ? new OrderUse(dialect, true) : orderUse;
+        Ordered table = using(use)
+                .walk(entry.at("/value/query_node"), use.ofCommonTable(name, query, needsOrder))
+                .arranged(stages);
         Map<String, CommonTable> more = new HashMap<>(commonTables);
         more.put(
                 name,
-                new CommonTable(stages.store(walk(entry.path("query_node"), true)), texts(entry.path("aliases"))));
-        return new QueryWalk(dialect, stages, standIns, scans, fallbacks, more);
+                new CommonTable(
+                        stages.store(table.rows()), texts(entry.at("/value/aliases")), table.hasOrder(), table.source()));
+        return new QueryWalk(dialect, stages, standIns, scans, fallbacks, draws, orderUse, more);
     }
 
-    private Fragment setOperation(JsonNode query) {
+    private Ordered setOperation(JsonNode query, boolean needsOrder) {
         NotDistributable.when(!query.path("modifiers").isEmpty(), "a set operation with clauses of its own");
+        boolean appends = isUnionAll(query);
+        List<Ordered> sides = (appends ? sidesOfUnion(query) : Trees.elements(query.path("children")))
+                .map(side -> walk(side, appends && needsOrder).arranged(stages))
+                .toList();
+        List<Fragment> parts = sides.stream().map(Ordered::rows).toList();
         SetOperations operations = new SetOperations(stages);
-        if (isUnionAll(query)) {
-            return operations.unionAll(
-                    sidesOfUnion(query).map(side -> walk(side, true)).toList());
-        }
-        return operations.compare(
-                Trees.elements(query.path("children"))
-                        .map(side -> walk(side, false))
-                        .toList(),
-                operator(query));
+        Ordered result = Ordered.of(
+                appends ? operations.unionAll(parts) : operations.compare(parts, operator(query)),
+                sides.stream().anyMatch(Ordered::hasOrder),
+                sides.stream().mapToInt(Ordered::source).min().orElseThrow());
+        return !appends && needsOrder && orderUse.isTotal()
+                ? result.identifiedBy(result.rows().fields())
+                : result;
     }
 
     private static Stream<JsonNode> sidesOfUnion(JsonNode union) {
@@ -103,7 +128,7 @@ record QueryWalk(
                         : Stream.of(side));
     }
 
-    private static boolean isUnionAll(JsonNode query) {
+    static boolean isUnionAll(JsonNode query) {
         return operator(query).equals("UNION ALL");
     }
 

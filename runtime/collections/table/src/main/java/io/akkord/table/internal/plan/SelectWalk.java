@@ -1,5 +1,9 @@
 package io.akkord.table.internal.plan;
 
+import io.akkord.table.internal.plan.syntax.Expression;
+import java.util.LinkedHashMap;
+import java.util.Comparator;
+import io.akkord.table.internal.plan.exchange.Ordered;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.plan.exchange.Aggregate;
 import io.akkord.table.internal.plan.exchange.Aggregations;
@@ -37,40 +41,57 @@ final class SelectWalk {
         this.scope = new Scope(query.dialect());
         this.fields = query.stages().fields();
         this.aggregations = new Aggregations(query.stages());
-        this.upper = Stream.of("having", "qualify", "select_list", "modifiers")
-                .map(select::path)
-                .toList();
+        this.upper = OrderUse.clausesAfterGrouping(select);
     }
 
     /** @param limits for some columns, by their places, the greatest value that the reader keeps */
-    Fragment walk(boolean needsOrder, Map<Integer, Long> limits) {
-        Set<JsonNode> calls = Trees.find(upper, query.dialect()::isAggregate);
+    Ordered walk(boolean needsOrder, Map<Integer, Long> limits) {
+        OrderUse use = query.orderUse();
+        Set<JsonNode> calls = use.aggregates(select);
         Set<JsonNode> windows = Trees.find(upper, node -> Trees.is(node, "WINDOW"));
-        Modifiers modifiers = new Modifiers(select.path("modifiers"), scope, query.stages());
+        Modifiers modifiers = new Modifiers(select, scope, query.stages(), use.isTotal());
         boolean groups = !calls.isEmpty() || !select.path("group_sets").isEmpty();
-        boolean readsOrder = !windows.isEmpty()
-                || select.hasNonNull("sample")
-                || (groups
-                        ? !calls.stream().allMatch(call -> Trees.function(call).equals("count_star"))
-                        : modifiers.readOrder(needsOrder));
         Set<JsonNode> needed = Trees.columns(upper);
         needed.addAll(Trees.columns(List.of(select.path("where_clause"), select.path("group_expressions"))));
-
-        Fragment rows = filter(sample(new FromWalk(query, scope).from(select, needed, readsOrder)), "where_clause");
+        Ordered rows = filter(
+                sample(new FromWalk(query, scope).from(select, needed, use.ofInput(select, needsOrder))),
+                "where_clause");
         query.scans()
                 .behind(select.path("from_table"))
-                .filter(use -> !select.hasNonNull("sample"))
-                .ifPresent(use -> pushDown(use, groups || !windows.isEmpty(), modifiers));
-        Fragment grouped = filter(groups ? group(rows, calls) : rows, "having");
+                .filter(_ -> !select.hasNonNull("sample"))
+                .ifPresent(scan -> pushDown(
+                        scan, groups || !windows.isEmpty() || !drawsIn(upper).isEmpty(), modifiers));
+        Ordered grouped = filter(groups ? group(drawn(rows, calls), calls, needsOrder) : rows, "having");
         return modifiers.apply(
-                filter(windows(grouped, windows, limits), "qualify"),
+                filter(windows(drawn(grouped, upper), windows, limits), "qualify"),
                 scope.expressions(select.path("select_list")),
                 needsOrder);
     }
 
+    /** The calls of {@code random()} that have no field yet. */
+    private Set<JsonNode> drawsIn(Iterable<JsonNode> trees) {
+        return Trees.find(trees, node -> Draws.isDraw(node) && scope.lookUp(node).isEmpty());
+    }
+
+    private Ordered drawn(Ordered input, Iterable<JsonNode> trees) {
+        Set<JsonNode> draws = drawsIn(trees);
+        if (draws.isEmpty()) {
+            return input;
+        }
+        Field number = fields.fresh("number");
+        Ordered counted = input.counted(query.stages(), number);
+        Map<Field, Expression> values = new LinkedHashMap<>();
+        for (JsonNode draw : draws) {
+            Field value = fields.fresh("random");
+            values.put(value, query.draws().value(draw, number));
+            scope.define(draw, value);
+        }
+        return counted.after(counted.rows().keep(input.rows().fields()).extend(values));
+    }
+
     private void pushDown(Scans.Use use, boolean combinesRows, Modifiers modifiers) {
         use.where(select.path("where_clause"), query.dialect(), scope);
-        if (combinesRows || select.hasNonNull("having") || select.hasNonNull("qualify")) {
+        if (combinesRows || Trees.contains(select.path("where_clause"), Draws::isDraw) || select.hasNonNull("having") || select.hasNonNull("qualify")) {
             return;
         }
         if (!Trees.find(upper, node -> Trees.function(node).equals("unnest")).isEmpty()) {
@@ -82,10 +103,25 @@ final class SelectWalk {
         }
     }
 
-    private Fragment filter(Fragment input, String clause) {
+    private Ordered filter(Ordered input, String clause) {
         JsonNode condition = select.path(clause);
+        if (drawsIn(List.of(condition)).isEmpty()) {
+            return where(input, condition);
+        }
+        // The other terms come first, because a source may leave out some of the rows that fail them.
+        Ordered rows = input;
+        for (JsonNode term : Trees.conjuncts(condition).stream()
+                .sorted(Comparator.comparing(each -> Trees.contains(each, Draws::isDraw)))
+                .toList()) {
+            rows = where(drawn(rows, List.of(term)), term);
+        }
+        return rows;
+    }
+
+    private Ordered where(Ordered input, JsonNode condition) {
         return condition.isObject()
-                ? skipFiles(input, condition).where(scope.condition(condition), Selectivity.of(condition, scope))
+                ? input.after(skipFiles(input.rows(), condition)
+                        .where(scope.condition(condition), Selectivity.of(condition, scope)))
                 : input;
     }
 
@@ -99,20 +135,21 @@ final class SelectWalk {
                         .toList());
     }
 
-    private Fragment sample(Fragment input) {
+    private Ordered sample(Ordered input) {
         JsonNode sample = select.path("sample");
         if (!sample.isObject()) {
             return input;
         }
-        return new Sample(
+        Ordered arranged = input.arranged(query.stages());
+        return arranged.after(new Sample(
                         sample.path("method").asText(),
                         sample.at("/sample_size/value").asText(),
                         sample.path("is_percentage").asBoolean(),
                         sample.path("seed").asLong())
-                .of(input, query.stages());
+                .of(arranged.rows(), query.stages()));
     }
 
-    private Fragment group(Fragment input, Set<JsonNode> calls) {
+    private Ordered group(Ordered input, Set<JsonNode> calls, boolean needsOrder) {
         List<Field> keys = scope.expressions(select.path("group_expressions")).stream()
                 .map(key -> key.asField().orElseThrow(() -> new NotDistributable("groups by " + key.sql())))
                 .toList();
@@ -121,10 +158,14 @@ final class SelectWalk {
                         .map(place -> keys.get(place.asInt()))
                         .toList())
                 .toList();
-        return aggregations.aggregate(
-                input,
+        Fragment groups = aggregations.aggregate(
+                (OrderUse.choosesByOrder(calls) ? input.arranged(query.stages()) : input).rows(),
                 sets.isEmpty() ? Grouping.by(keys) : new Grouping(keys, sets),
                 calls.stream().map(this::aggregate).toList());
+        Ordered result = Ordered.of(groups, false, input.source());
+        return query.orderUse().isTotal() && query.orderUse().ofGroups(select, needsOrder)
+                ? result.identifiedBy(keys)
+                : result;
     }
 
     private Aggregate aggregate(JsonNode call) {
@@ -142,11 +183,16 @@ final class SelectWalk {
         return aggregate;
     }
 
-    private Fragment windows(Fragment input, Set<JsonNode> windows, Map<Integer, Long> limits) {
+    private Ordered windows(Ordered input, Set<JsonNode> windows, Map<Integer, Long> limits) {
+        if (windows.isEmpty()) {
+            return input;
+        }
+        boolean keepPlaces = windows.stream().allMatch(WindowOrder::keepsPlaces);
+        Ordered rows = keepPlaces ? input.arranged(query.stages()) : input.pinned(query.stages());
         List<WindowCall> calls = new ArrayList<>();
         for (JsonNode window : windows) {
             Field result = fields.fresh(window.path("function_name").asText());
-            calls.add(WindowSyntax.call(window, scope, result));
+            calls.add(WindowSyntax.call(WindowOrder.breakingTies(window, rows.sortKeys(), scope), scope, result));
             scope.define(window, result);
         }
         Map<Field, Long> limited = new HashMap<>();
@@ -155,6 +201,6 @@ final class SelectWalk {
                     (column, limit) -> scope.lookUp(select.path("select_list").path(column))
                             .ifPresent(field -> limited.put(field, limit)));
         }
-        return new Windows(query.stages()).extend(input, calls, limited);
+        return rows.after(new Windows(query.stages()).extend(rows.rows(), calls, limited));
     }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 /** What the engine is shown instead of stored tables when it plans: their columns and the number of their rows, and no row. */
 final class StandIns {
     private static final String FUNCTION = "repeat_row";
+    private static final String RELATION = "relation#";
 
     private final Map<String, StoredTable> tables = new HashMap<>();
 
@@ -35,13 +36,27 @@ final class StandIns {
 
     /** The table for which a call of a table function stands, if for any. */
     Optional<StoredTable> find(JsonNode call) {
-        List<JsonNode> arguments = Trees.arguments(call);
         if (!Trees.function(call).equals(FUNCTION)) {
             return Optional.empty();
         }
         Optional<StoredTable> table =
-                Trees.constant(arguments.get(arguments.size() - 2)).map(tables::get);
+                nameIn(call).map(tables::get);
         NotDistributable.when(table.isEmpty(), FUNCTION);
         return table;
+    }
+
+    /** The name of a definition in the text that the engine plans. */
+    static String name(int definition) {
+        return RELATION + definition;
+    }
+
+    /** The place among the definitions of the table that {@link #find} has found. */
+    int placeOf(JsonNode call) {
+        return Integer.parseInt(nameIn(call).orElseThrow().substring(RELATION.length()));
+    }
+
+    private static Optional<String> nameIn(JsonNode call) {
+        List<JsonNode> arguments = Trees.arguments(call);
+        return Trees.constant(arguments.get(arguments.size() - 2));
     }
 }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Refuses a query that depends on the order of a column which {@code union_by_name} has merged from numbers and text, because 9
+ * Refuses a query that depends on the order of a column whose numbers are read as text, because 9
  * would silently be greater than 10. It follows such columns through the engine's plan until a cast or a function changes them.
  * Each is represented by the sentence that names its files.
  */
@@ -80,6 +80,7 @@ final class TextOrder {
         for (int i = 0; i < columns.size(); i++) {
             int place = i;
             DriftedTypes.numbersAsText(columns.get(i).name(), table.facts().guesses())
+.filter(_ -> columns.get(place).type().contains("VARCHAR"))
                     .ifPresent(why -> mixed.put(place, why));
         }
         return mixed;
@@ -146,8 +147,7 @@ final class TextOrder {
                 ordered(tree).flatMap(value -> originOf(value).stream()).findFirst();
         if (why.isPresent()) {
             throw new TableException("The " + why.get() + ", in which 9 is greater than 10. To sort or compare it, cast"
-                    + " it in the query, as with TRY_CAST(... AS DOUBLE), or choose its type with the option types of"
-                    + " Parquet");
+                    + " it in the query, as with TRY_CAST(... AS DOUBLE), or choose its type with the option types");
         }
         tree.forEach(this::refuseOrder);
     }

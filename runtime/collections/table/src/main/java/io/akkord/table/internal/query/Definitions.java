@@ -32,7 +32,12 @@ final class Definitions {
     private final Set<Binding> bindings = new LinkedHashSet<>();
     private final Set<TableSource> needingAllColumns = new HashSet<>();
 
-    Definitions(Relation result) {
+    private final Map<Integer, Seed> seeds = new TreeMap<>();
+    private final boolean ordersAllRows;
+
+    /** @param ordersAllRows see {@link Planner.Request} */
+    Definitions(Relation result, boolean ordersAllRows) {
+        this.ordersAllRows = ordersAllRows;
         placeOf(result);
         trace(result, Need.VISIBLE_TO_PLANNER, new IdentityHashMap<>());
     }
@@ -41,8 +46,14 @@ final class Definitions {
         return List.copyOf(bindings);
     }
 
+    List<Seed> seeds() {
+        return List.copyOf(seeds.values());
+    }
+
     Planner.Request request(long partitionBytes) {
-        return new Planner.Request(List.copyOf(all), bindings(), partitionBytes);
+        Map<Integer, Long> numbers = new TreeMap<>();
+        seeds.forEach((place, seed) -> numbers.put(place, seed.number()));
+        return new Planner.Request(List.copyOf(all), bindings(), partitionBytes, ordersAllRows, numbers);
     }
 
     /** Lists the sources, and plans. */
@@ -150,10 +161,11 @@ final class Definitions {
             return new Definition.EachPartition(each.sql(), placeOf(each.input()), each.layout());
         }
         Relation.Select select = (Relation.Select) relation;
-        bindings.addAll(select.bindings());
+        select.bindings().stream().filter(binding -> !(binding instanceof Seed)).forEach(bindings::add);
         List<Definition.Alias> tables = new ArrayList<>();
         new TreeMap<>(select.tables()).forEach((name, table) -> tables.add(new Definition.Alias(name, placeOf(table))));
-        return new Definition.Select(select.sql(), List.copyOf(tables));
+        Seed.of(select).ifPresent(seed -> seeds.put(all.size(), seed));
+ return new Definition.Select(select.sql(), List.copyOf(tables));
     }
 
     private int add(Definition definition) {

@@ -80,7 +80,9 @@ public final class Derivation {
             for (int i = 0; i < inputs.length; i++) {
                 inputs[i] = renewed(derivation.inputs.get(i), done);
             }
-            return derivation.step.apply(List.of(inputs));
+            Shaped present = derivation.step.apply(List.of(inputs));
+ Seed.passOn(select, present.relation());
+ return present;
         }
         Map<String, Relation> tables = new HashMap<>(select.tables());
         tables.replaceAll((name, input) -> renewed(input, done).relation());

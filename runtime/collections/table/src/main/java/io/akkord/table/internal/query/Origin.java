@@ -1,5 +1,10 @@
 package io.akkord.table.internal.query;
 
+import java.nio.file.NoSuchFileException;
+import java.io.IOException;
+import io.akkord.storage.Storage;
+import io.akkord.api.internal.Recorded;
+import io.akkord.api.Task;
 import io.akkord.api.internal.Redaction;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.store.Location;
@@ -71,30 +76,46 @@ public final class Origin {
 
     private void check(Location target, Notices notices) {
         Set<StoredFile> read = below(target, files);
-        if (read.isEmpty()) {
+        if (read.isEmpty() || isUnchanged(target, read)) {
             return;
         }
         String place = Redaction.message(target.toString());
-        try {
-            if (read.equals(below(target, filesOf(new Planning(runner.unnamed(), true).of(relation))))) {
-                return;
-            }
-        } catch (TableException failure) {
-            if (QueryErrors.isUnreachable(failure)) {
-                throw failure;
-            }
-            notices.warn(place + " is overwritten with rows that were cached from it, but it cannot be compared with"
-                    + " them, so later changes may be lost (" + failure.getMessage() + ")");
-            return;
-        }
-        // A named job that is repeated gets the cached rows of its first run, which may have written them already.
-        if (runner.name().isEmpty()
-                && rewritten.stream().noneMatch(own -> own.contains(target) || target.contains(own))) {
+        if (rewritten.stream().noneMatch(own -> own.contains(target) || target.contains(own))
+                && (runner.name().isEmpty() || isStrict(target))) {
             throw new TableException(place + " was changed by another writer after rows were cached from it, and keeps"
                     + " that writer's data; cache the rows again, or delete it first to discard that data");
         }
         notices.warn(place + " is overwritten with rows that were cached from it before it last changed; cache them"
                 + " again if that change is to be kept");
+    }
+
+    /** A target that was deleted has nothing to lose. */
+    private boolean isUnchanged(Location target, Set<StoredFile> read) {
+        Runner unnamed = runner.unnamed();
+        try {
+            return read.equals(below(target, filesOf(new Planning(unnamed, true).of(relation))));
+        } catch (TableException failure) {
+            if (QueryErrors.isUnreachable(failure)) {
+                throw failure;
+            }
+            return !isStrict(target)
+                    || read.containsAll(unnamed.compute(
+                            unnamed.labels().step("check"),
+                            Task.call(Origin::filesAt, target.toString()).impure()));
+        }
+    }
+
+    /** A workflow that has overwritten the target must do so again when it is replayed. */
+    private static boolean isStrict(Location target) {
+        return Recorded.patched("the comparison of " + Redaction.message(target.toString()) + " with cached rows");
+    }
+
+    public static List<StoredFile> filesAt(String url) throws IOException {
+        try {
+            return Storage.guarded().list(url);
+        } catch (NoSuchFileException gone) {
+            return List.of();
+        }
     }
 
     private static List<StoredFile> filesOf(Query query) {

@@ -47,7 +47,11 @@ public final class Query {
     /** @param adapts whether {@link #run} may plan again with the real sizes of the first stages */
     public static Query plan(
             Session session, Relation relation, long partitionBytes, Optional<String> name, boolean adapts) {
-        Definitions definitions = new Definitions(relation);
+        return plan(session, new Definitions(relation, false), partitionBytes, name, adapts);
+    }
+
+    static Query plan(
+            Session session, Definitions definitions, long partitionBytes, Optional<String> name, boolean adapts) {
         Task<Planner.Answer> planning = definitions.planning(partitionBytes, adapts);
         return new Query(
                 definitions,

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
  * Plans and runs the graphs of an action, and says what went wrong in them.
  *
  * @param name of the action's graph; its other graphs get names that begin with it
+ * @param ordersAllRows whether the rows of joins, groupings and set operations are sorted, so that all queries agree
  * @param observer present within an attempt of a named job
  */
 public record Runner(
@@ -26,7 +27,8 @@ public record Runner(
         SqlContext context,
         Optional<String> name,
         boolean rerunsIfChanged,
-        Optional<Observer> observer) {
+ boolean ordersAllRows,
+ Optional<Observer> observer) {
     /** Leaves room for the steps. */
     public static final int LONGEST_NAME = 80;
 
@@ -34,6 +36,12 @@ public record Runner(
     public interface Observer {
         /** Is called before a graph is submitted. */
         default void starting(String graph) {}
+
+        /** Stores a text under a name, or returns the one that is stored there. */
+        default String noted(String name, String text) {
+            return text;
+        }
+
 
         /**
          * @param recorded gives the plan that is stored under the runner's name
@@ -63,23 +71,29 @@ public record Runner(
 
     private Runner with(Optional<String> graph, boolean reruns, Optional<Observer> other) {
         return new Runner(
-                session, partitionBytes, resultBytes, notices, rejects, labels, context, graph, reruns, other);
+                session, partitionBytes, resultBytes, notices, rejects, labels, context, graph, reruns, ordersAllRows, other);
     }
 
     public Runner sized(long partition, long result) {
         return new Runner(
-                session, partition, result, notices, rejects, labels, context, name, rerunsIfChanged, observer);
+                session, partition, result, notices, rejects, labels, context, name, rerunsIfChanged, ordersAllRows, observer);
     }
 
     public Runner telling(Notices other) {
         return new Runner(
-                session, partitionBytes, resultBytes, other, rejects, labels, context, name, rerunsIfChanged, observer);
+                session, partitionBytes, resultBytes, other, rejects, labels, context, name, rerunsIfChanged, ordersAllRows, observer);
     }
 
     public Runner in(SqlContext other) {
         return new Runner(
-                session, partitionBytes, resultBytes, notices, rejects, labels, other, name, rerunsIfChanged, observer);
+                session, partitionBytes, resultBytes, notices, rejects, labels, other, name, rerunsIfChanged, ordersAllRows, observer);
     }
+
+    public Runner orderingAllRows() {
+        return new Runner(
+                session, partitionBytes, resultBytes, notices, rejects, labels, context, name, rerunsIfChanged, true, observer);
+    }
+
 
     /** For a statement, whose graphs are labelled apart from those of others. */
     public Runner forStatement() {
@@ -92,7 +106,7 @@ public record Runner(
                 new QueryLabels(),
                 context,
                 name,
-                rerunsIfChanged,
+                rerunsIfChanged, ordersAllRows,
                 observer);
     }
 
@@ -120,14 +134,15 @@ public record Runner(
     }
 
     Query planAsWritten(Relation relation, boolean adapts) {
+        Definitions definitions = new Definitions(context.applyTo(relation), ordersAllRows);
+        if (observer.isPresent() && !definitions.seeds().isEmpty()) {
+            Seed.agree(
+                    definitions.seeds(),
+                    text -> observer.get().noted(step("seeds").name().orElseThrow(), text));
+        }
         return reported(
                 labels.planning(relation),
-                () -> Query.plan(
-                        session,
-                        context.applyTo(relation),
-                        partitionBytes,
-                        step("plan").starting(),
-                        adapts));
+                () -> Query.plan(session, definitions, partitionBytes, step("plan").starting(), adapts));
     }
 
     /** Returns the name for a graph that is about to be submitted. */

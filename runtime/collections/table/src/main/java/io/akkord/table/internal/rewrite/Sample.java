@@ -44,7 +44,7 @@ public record Sample(String method, String size, boolean inPercent, long seed) {
         double amount = Double.parseDouble(size);
         double rows = expectedRows(input);
         if (Ranges.count(stages, input) == 1) {
-            return new Sorts(stages).choose(input, List.of(), clause()).expecting(rows);
+            return new Sorts(stages, false).choose(input, List.of(), clause()).expecting(rows);
         }
         Field draw = stages.fields().fresh("draw");
         Fragment sampled;
@@ -53,7 +53,7 @@ public record Sample(String method, String size, boolean inPercent, long seed) {
         } else if (!inPercent
                 && stages.fitsOneTask(
                         input.expecting(amount * input.partitions()).bytes())) {
-            sampled = new Sorts(stages)
+            sampled = new Sorts(stages, false)
                     .top(
                             drawing(input, draw),
                             List.of(new SortKey(Expression.of(draw), false, false)),

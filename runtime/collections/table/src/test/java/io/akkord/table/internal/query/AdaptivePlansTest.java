@@ -150,7 +150,7 @@ class AdaptivePlansTest {
     @Test
     void aQueryWhoseFirstStagesAnotherBuildHasPlannedStartsAgain() throws Exception {
         Definitions definitions =
-                new Definitions(oracle.select("select count(distinct v) from " + UNDERESTIMATED, LAYOUT));
+                new Definitions(oracle.select("select count(distinct v) from " + UNDERESTIMATED, LAYOUT), false);
         Planner.Answer answer = Planner.planAdaptively(definitions.request(LAYOUT.partitionBytes()), List.of());
         MeasuredGraph graph =
                 QueryContext.graph(definitions.request(LAYOUT.partitionBytes()), answer, definitions.leaves(answer));

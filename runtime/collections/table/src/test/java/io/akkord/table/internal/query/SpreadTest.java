@@ -100,13 +100,16 @@ class SpreadTest {
                 "select lag(id) over (order by n) from sales",
                 "select id, row_number() over (order by n) from sales",
                 "from sales qualify row_number() over (partition by g order by n) = 1",
-                "select k, row_number() over () from (select distinct k, s from sales)",
                 "from sales using sample 10 rows")) {
             assertThat(stages(plan(sql).explain()))
-                    .filteredOn(stage -> stage.contains("row_number()") || stage.contains("random()"))
+                    .filteredOn(stage -> stage.matches("(?s).*(row_number\\(\\) OVER \\([^)]|random\\().*"))
                     .isNotEmpty()
                     .allMatch(stage -> stage.contains("kept durably"));
         }
+        assertThat(stages(plan("select k, row_number() over () from (select distinct k, s from sales)").explain()))
+                .filteredOn(stage -> stage.contains("row_number()"))
+                .isNotEmpty()
+                .allMatch(stage -> stage.contains("kept durably"));
     }
 
     private static List<String> rows(String sql) throws Exception {

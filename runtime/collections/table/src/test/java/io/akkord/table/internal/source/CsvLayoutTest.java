@@ -17,7 +17,7 @@ class CsvLayoutTest extends WithFiles {
                 CLEAN.replace(',', '\t'),
                 CLEAN.replace(',', '|'),
                 "sep=:\n" + CLEAN.replace(',', ':'),
-                CLEAN.replace(",", " , "),
+                CLEAN.replaceFirst(",", " , ").replace(",1", ", 1 "),
                 CLEAN.replaceAll("[^,\n]+", "\"$0\""),
                 CLEAN.replace("\n", "\r\n"),
                 CLEAN.replace('\n', '\r'),
@@ -33,9 +33,9 @@ class CsvLayoutTest extends WithFiles {
             assertClean(csv(above + CLEAN));
             assertGuessed(csv(CSV), "titles", "skip");
         }
-        assertClean(csv("\n" + CLEAN.replace("1\n", "1\n\n,,\n  \n") + "\n\n"));
+        assertClean(csv("\n" + CLEAN.replace("1\n", "1\n\n  \n") + "\n\n"));
         assertGuessed(csv(CSV), "empty rows", "row 4", "keep_empty_rows");
-        assertRead(csv("a,b\n1,2\n,\n", CSV.withKeepEmptyRows(true)), "a BIGINT, b BIGINT", "1|2", "null|null");
+        assertRead(csv("a,b\n1,2\n\n", CSV.withKeepEmptyRows(true)), "a BIGINT, b BIGINT", "1|2", "null|null");
     }
 
     @Test

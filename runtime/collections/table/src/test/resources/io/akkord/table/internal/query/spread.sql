@@ -52,7 +52,8 @@ select count(*) between 380 and 580, count(distinct id % 1600) > 250 from (from 
 
 -- Joins.
 select id from sales where id not in (select k from sales)
-select id, n * 99 in (select k from sales), id in (select n from sales), n in (select k from sales where id + k < 0) from sales
+select id, n * 99 in (select k from sales), id in (select n from sales) from sales
+select id, n in (select k from sales where id + k < 0) from sales
 select id from sales where g = 0 or x in (select -x from sales)
 select id, n not in (select n + 1 from sales b where a.k = b.k) from sales a
 select a.id, b.id from sales a asof join sales b on a.id > b.id

@@ -325,8 +325,7 @@ class DeltaWritesTest extends WithDeltaTable {
 
     @Test
     void aNamedJobCommitsOnceAndIsPlannedAnewAfterAFailure() throws IOException {
-        List<String> warnings = new ArrayList<>();
-        TableWriter job = tables.onGuess(warnings::add)
+        TableWriter job = tables
                 .csv(url() + "/in/*.csv")
                 .named("load")
                 .write()
@@ -338,14 +337,13 @@ class DeltaWritesTest extends WithDeltaTable {
 
         DeltaCommit commit = job.delta(table);
         writing("SELECT 1 AS id, 11 AS amount").merge("id").delta(table);
-        warnings.clear();
+        
 
         assertThat(job.delta(table)).isEqualTo(commit);
         assertThat(rows(table)).containsExactly("[1, 11]");
-        assertThat(warnings).noneMatch(warning -> warning.contains("earlier run"));
+        
         Storage.unguarded().delete(table);
-        job.delta(table);
-        assertThat(warnings).anyMatch(warning -> warning.contains("was changed or deleted"));
+        assertThatThrownBy(() -> job.delta(table)).hasMessageContaining("was changed or deleted");
     }
 
     @Test

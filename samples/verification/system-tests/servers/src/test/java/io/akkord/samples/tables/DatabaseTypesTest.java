@@ -1,5 +1,11 @@
 package io.akkord.samples.tables;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.Future;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutorService;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static io.akkord.samples.clicks.TestDatabase.MARIADB;
 import static io.akkord.samples.clicks.TestDatabase.POSTGRESQL;
 import static io.akkord.table.Exprs.expr;
@@ -61,6 +67,31 @@ class DatabaseTypesTest {
                 "order by state desc limit 1",
                 "where ref = '" + REF.toUpperCase() + "'");
     }
+
+    @ParameterizedTest
+    @EnumSource
+    void rowsThatMoveBetweenTheRangesOfASplitQueryAreReadOnce(TestDatabase database) throws Exception {
+        database.execute("CREATE TABLE moving (id int, place int); INSERT INTO moving VALUES (1, 1), (2, 2), (3, 3), (4, 9)");
+        Table moving = tables.jdbc(database.url(), "SELECT * FROM moving", database.login().withSplitBy("place", 8));
+        AtomicBoolean isRead = new AtomicBoolean();
+        try (ExecutorService writer = Executors.newSingleThreadExecutor()) {
+            Future<?> moves = writer.submit(() -> {
+                while (!isRead.get()) {
+                    database.execute("UPDATE moving SET place = 10 - place");
+                }
+                return true;
+            });
+            try {
+                for (int read = 0; read < 3; read++) {
+                    assertThat(moving.select("id").toList(Integer.class)).containsExactlyInAnyOrder(1, 2, 3, 4);
+                }
+            } finally {
+                isRead.set(true);
+            }
+            moves.get();
+        }
+    }
+
 
     @Test
     void keysOfPostgresJoinTheirCounterparts() throws Exception {

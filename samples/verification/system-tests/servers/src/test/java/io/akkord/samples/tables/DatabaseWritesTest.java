@@ -255,8 +255,7 @@ class DatabaseWritesTest {
         assertThat(warnings).isEmpty();
 
         database.execute("DROP TABLE nightly");
-        assertThat(write(job, database, "nightly")).isEqualTo(3);
-        assertThat(warnings).singleElement().asString().contains("nightly", "was changed or deleted");
+        assertThatThrownBy(() -> write(job, database, "nightly")).hasMessageContainingAll("nightly", "was changed or deleted");
     }
 
     @ParameterizedTest

@@ -71,10 +71,22 @@ public record Aggregate(
     }
 
     Family family() {
+        return familyOf(function);
+    }
+
+    private static Family familyOf(String function) {
         return Stream.of(Family.values())
                 .filter(family -> family.functions.contains(function))
                 .findFirst()
                 .orElse(Family.OTHER);
+    }
+
+    /** Whether the order of its rows may decide which values a function gives, and not only how it rounds. */
+    public static boolean choosesByOrder(String function) {
+        return switch (familyOf(function)) {
+            case POSITIONAL, ARG_EXTREME, OTHER -> true;
+            default -> function.equals("any_value");
+        };
     }
 
     boolean isGrouping() {

@@ -5,9 +5,12 @@ import java.util.List;
 /** Orders and limits. The order of a table is that of its partitions, and within each that of its rows. */
 public final class Sorts {
     private final Stages stages;
+    private final boolean isStable;
 
-    public Sorts(Stages stages) {
+    /** @param isStable whether rows with equal keys keep their order, as they do in an exchange */
+    public Sorts(Stages stages, boolean isStable) {
         this.stages = stages;
+        this.isStable = isStable;
     }
 
     /** Each task sorts one range of the keys. */
@@ -16,8 +19,11 @@ public final class Sorts {
         return sortEach(Ranges.exchange(stages, rows, order, Ranges.count(stages, rows)), order);
     }
 
-    private static Fragment sortEach(Fragment input, List<SortKey> order) {
-        return order.isEmpty() ? input : input.followedBy(SortKey.clause(order)).byPartition(Determinism.SAME_ROWS);
+    Fragment sortEach(Fragment input, List<SortKey> order) {
+        return order.isEmpty()
+                ? input
+                : input.followedBy(SortKey.clause(order) + (isStable ? ", row_number() OVER ()" : ""))
+                        .byPartition(isStable ? Determinism.SAME_ORDER : Determinism.SAME_ROWS);
     }
 
     /** So many rows behind an offset, by an order if there is one: no partition sends more than could be among them. */
@@ -27,7 +33,7 @@ public final class Sorts {
         return topOfEach(candidates, order, count, offset);
     }
 
-    private static Fragment topOfEach(Fragment input, List<SortKey> order, long count, long offset) {
+    private Fragment topOfEach(Fragment input, List<SortKey> order, long count, long offset) {
         return sortEach(input, order)
                 .followedBy("LIMIT " + count + (offset == 0 ? "" : " OFFSET " + offset))
                 .expecting(Math.min(input.rows(), (double) count * input.partitions()))

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ColumnGuess {
     private static final int LOOKED_AT = 32;
-    private static final int DOUBLE_DIGITS = 17;
+    private static final int SPACING = 13;
+ private static final int DOUBLE_DIGITS = 17;
     /** A notation is ruled out if it fails so many times as often as the best one. */
     private static final int CLEAR_RATIO = 3;
 
@@ -40,7 +41,8 @@ public final class ColumnGuess {
     private final ColumnBuffer scratch = new ColumnBuffer();
     private final ValueCounter counter = new ValueCounter();
     private final DigitGroups groups = new DigitGroups();
-    private final boolean isGiven;
+    private final NumbersInText asText = new NumbersInText();
+ private final boolean isGiven;
     private boolean isNumeric;
     private long values;
     private int likeValues;
@@ -59,6 +61,9 @@ public final class ColumnGuess {
     /** @param place names the file and the row */
     public void add(byte[] text, int from, int to, Supplier<String> place) {
         counter.add(text, from, to);
+ if (!isGiven && (values < LOOKED_AT || values % SPACING == 0)) {
+ asText.add(Cells.text(text, from, to));
+ }
         if (values++ < LOOKED_AT && Cells.resemblesValue(Cells.text(text, from, to))) {
             likeValues++;
         }
@@ -176,10 +181,16 @@ public final class ColumnGuess {
 
     /** What made text of a column that looks like numbers or dates. */
     Optional<Witness> spoiler() {
-        return left.isEmpty() && !isGiven && 2L * likeValues >= Math.min(values, LOOKED_AT)
+        return left.isEmpty() && !isGiven && (2L * likeValues >= Math.min(values, LOOKED_AT) || asText.misleads())
                 ? Optional.of(lastDecisive)
                 : Optional.empty();
     }
+
+    /** Whether its values would be sorted wrongly as text. */
+    boolean misleadsAsText() {
+        return asText.misleads();
+    }
+
 
     /** Short numbers that differ only in their digits, leading zeros aside, fit the same formats. */
     private boolean hasKnownShape(byte[] text, int from, int to) {

@@ -1,5 +1,6 @@
 package io.akkord.table.internal.source.cell;
 
+import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.source.file.ColumnNames;
 import io.akkord.table.schema.TableException;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ public final class FormatChoice {
         String shown = "column " + ColumnNames.quoted(name);
         if (hasFalseGroups(column.formats().getFirst(), column)) {
             guesses.add(shown + " is text, because the marks in " + column.notNeutral()
-                    + " hardly separate thousands here; to override, set types");
+                    + " hardly separate thousands here" + (column.groups().areAddresses() ? "" : DriftedTypes.NUMBERS_AS_TEXT) + "; to override, set types");
             return CellFormat.TEXT;
         }
         CellFormat chosen = chooseNotation(name, column);
@@ -103,7 +104,7 @@ public final class FormatChoice {
         CellFormat first = column.formats().getFirst();
         String shown = "column " + ColumnNames.quoted(name);
         column.spoiler()
-                .ifPresent(value -> guesses.add(shown + " is text because of " + value + "; to override, set types"));
+                .ifPresent(value -> guesses.add(shown + " is text because of " + value + (column.misleadsAsText() ? DriftedTypes.NUMBERS_AS_TEXT : "") + "; to override, set types"));
         if (column.isUnknown()) {
             unknown.add(name);
         }

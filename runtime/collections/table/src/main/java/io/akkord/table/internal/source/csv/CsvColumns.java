@@ -98,7 +98,7 @@ final class CsvColumns {
     }
 
     /** Chooses the formats, and adds a line to the guesses for each choice that may surprise. */
-    List<CellFormat> formats(boolean isPointUsual, List<String> guesses) {
+    List<CellFormat> formats(List<String> inTable, boolean isPointUsual, List<String> guesses) {
         FormatChoice choice = new FormatChoice(
                 source.typing(),
                 columns.values().stream()
@@ -108,8 +108,9 @@ final class CsvColumns {
                 isPointUsual);
         List<CellFormat> formats = new ArrayList<>();
         List<Sampled> typed = new ArrayList<>();
+        
         for (Sampled column : columns.values()) {
-            CellFormat format = column.isText() ? CellFormat.TEXT : choice.choose(column.name, column.guess);
+            CellFormat format = column.isText() ? CellFormat.TEXT : choice.choose(inTable.get(formats.size()), column.guess);
             formats.add(column.isEmpty() ? CellFormat.UNSAMPLED : format);
             if (format.type().kind() != CellType.Kind.TEXT) {
                 typed.add(column);

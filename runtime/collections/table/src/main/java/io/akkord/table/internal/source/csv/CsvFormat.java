@@ -28,10 +28,14 @@ public record CsvFormat(
         CsvSettings settings, List<CellFormat> formats, Optional<StoredFile> model, Optional<List<String>> namesInFiles)
         implements RowFormat {
     private record Target(
-            int cell, String name, CellFormat format, CellReader reader, ColumnBuffer buffer, boolean isNeverNull) {
+            int cell, String name, CellFormat format, CellReader reader, ColumnBuffer buffer, boolean isNeverNull, boolean keepsSpaces) {
         void read(DataRows rows) {
             CsvScanner row = rows.scanner();
-            if ((!rows.isNull(cell) || (isNeverNull && cell < row.cells()))
+            if (keepsSpaces && row.hasTrimmed() && rows.isPaddedText(cell)) {
+                if (!reader.read(row.bytes(), row.paddedStart(cell), row.paddedEnd(cell), buffer)) {
+                    throw refusal(row);
+                }
+            } else if ((!rows.isNull(cell) || (isNeverNull && cell < row.cells()))
                     && !reader.read(row.bytes(), row.start(cell), row.end(cell), buffer)
                     && (isNeverNull || !rows.isMissing(cell))) {
                 throw refusal(row);
@@ -124,7 +128,8 @@ public record CsvFormat(
                         written,
                         reader,
                         settings.skipsBadRows() ? out.checkedColumn(i) : needed.orElseThrow(),
-                        settings.notNull().stream().anyMatch(name::equalsIgnoreCase)));
+                        settings.notNull().stream().anyMatch(name::equalsIgnoreCase),
+ settings.keepsSpacesOfText() && written.type().equals(CellType.VARCHAR)));
             }
         }
         return targets.toArray(Target[]::new);

@@ -77,15 +77,15 @@ final class CsvSampler implements Sampler {
             }
             if (rows.firstRowOfNulls() > 0) {
                 guesses.putIfAbsent(
-                        "a filter in the query",
+                        layout.quoting() == Quoting.USUAL ? "keep_empty_rows = false" : "a filter in the query",
                         "empty rows are rows of nulls (" + file.place(rows.firstRowOfNulls()) + ")");
             }
             if (rows.firstEmptyRow() > 0) {
                 guesses.putIfAbsent(
                         "keep_empty_rows = true", "empty rows are left out (" + file.place(rows.firstEmptyRow()) + ")");
             }
-            if (row.hasTrimmed()) {
-                guesses.putIfAbsent("trim = false", "spaces around cells are removed");
+            if (row.hasTrimmed() && settings.keepsSpacesOfText()) {
+                guesses.putIfAbsent("trim = true", "spaces around text are kept");
             }
             return new Extent(count, row.offset());
         }
@@ -99,8 +99,9 @@ final class CsvSampler implements Sampler {
         }
         List<String> lines = new ArrayList<>();
         guesses.forEach((option, guess) -> lines.add(guess + "; to override, set " + option));
-        List<CellFormat> formats = columns.formats(settings.dialect().separator() != ';', lines);
         List<String> inTable = options.inTable(names);
+ List<CellFormat> formats = columns.formats(inTable, settings.dialect().separator() != ';', lines);
+        
         return new Guess(
                 new CsvFormat(
                         settings,

@@ -11,6 +11,8 @@ import java.util.Optional;
  * @param trustsQuotes whether a quoted cell over several lines is never doubted
  * @param notNull the columns in which an empty cell is an empty text
  * @param hasTitles whether titles are looked for although the files have no header
+ * @param keepsSpacesOfText whether a column of text keeps the spaces that the dialect trims
+ * @param keepsRowsOfNulls whether an empty row is data if it has a cell for each column
  */
 public record CsvSettings(
         Dialect dialect,
@@ -25,8 +27,10 @@ public record CsvSettings(
         boolean skipsBadRows,
         boolean trustsQuotes,
         List<String> notNull,
-        boolean hasTitles) {
-    public static CsvSettings of(GivenOptions options, int maxRowBytes) {
+ boolean hasTitles,
+ boolean keepsSpacesOfText,
+ boolean keepsRowsOfNulls) {
+ public static CsvSettings of(GivenOptions options, int maxRowBytes) {
         return new CsvSettings(
                 Dialect.of(options, maxRowBytes),
                 options.flag("header"),
@@ -40,7 +44,9 @@ public record CsvSettings(
                 SkipSettings.of(options).isPresent(),
                 options.flag("strict_mode").orElse(false),
                 options.list("force_not_null"),
-                false);
+ false,
+ options.flag("trim").isEmpty(),
+ options.flag("keep_empty_rows").isEmpty());
     }
 
     /** With what holds for all files if it holds for the first. */
@@ -68,8 +74,6 @@ public record CsvSettings(
                 nullPadding,
                 keepsEmptyRows,
                 skipsBadRows,
-                trustsQuotes,
-                notNull,
-                hasTitles);
+                trustsQuotes, notNull, hasTitles, keepsSpacesOfText, keepsRowsOfNulls);
     }
 }

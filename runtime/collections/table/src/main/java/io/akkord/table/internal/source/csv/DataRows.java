@@ -116,7 +116,7 @@ final class DataRows implements Closeable {
         if (settings.keepsEmptyRows()) {
             return true;
         }
-        if (layout.quoting() != Quoting.USUAL && scanner.cells() == width) {
+        if ((settings.keepsRowsOfNulls() || layout.quoting() != Quoting.USUAL) && scanner.cells() == width) {
             firstRowOfNulls = firstRowOfNulls == 0 ? scanner.row() : firstRowOfNulls;
             return true;
         }
@@ -124,7 +124,7 @@ final class DataRows implements Closeable {
         return false;
     }
 
-    /** The first empty row that was kept because of the file's {@link Quoting}; 0 if there was none. */
+    /** The first empty row that was kept although no option asks for that; 0 if there was none. */
     long firstRowOfNulls() {
         return firstRowOfNulls;
     }
@@ -141,6 +141,15 @@ final class DataRows implements Closeable {
         }
         return false;
     }
+
+    /** Whether a cell has spaces around it that are not outside of quotes, and is no marker of null. */
+    boolean isPaddedText(int cell) {
+        return cell < scanner.cells()
+                && !scanner.isQuoted(cell)
+                && scanner.paddedEnd(cell) - scanner.paddedStart(cell) > scanner.end(cell) - scanner.start(cell)
+                && (scanner.start(cell) == scanner.end(cell) || !isNull(cell));
+    }
+
 
     /** Whether a cell is null unless it is text. */
     boolean isMissing(int cell) {

@@ -18,6 +18,9 @@ final class TotalsWatch {
     private int notes;
 
     void see(CsvScanner scanner) {
+        if (length > 0 && scanner.start(0) == scanner.end(0) && isEmptyFrom(1, scanner)) {
+            return;
+        }
         if (length > 0
                 && scanner.start(scanner.cells() - 1) == scanner.end(scanner.cells() - 1)
                 && endsWithTotals()
@@ -43,8 +46,11 @@ final class TotalsWatch {
 
     /** A line such as "Exported on Monday" may follow the totals. */
     private static boolean isNote(CsvScanner scanner) {
-        return scanner.text(0).contains(" ")
-                && IntStream.range(1, scanner.cells()).allMatch(cell -> scanner.start(cell) == scanner.end(cell));
+        return scanner.text(0).contains(" ") && isEmptyFrom(1, scanner);
+    }
+
+    private static boolean isEmptyFrom(int first, CsvScanner scanner) {
+        return IntStream.range(first, scanner.cells()).allMatch(cell -> scanner.start(cell) == scanner.end(cell));
     }
 
     boolean endsWithTotals() {

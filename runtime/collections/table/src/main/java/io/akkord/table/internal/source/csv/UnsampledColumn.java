@@ -29,11 +29,12 @@ final class UnsampledColumn implements CellReader {
         if (!guess.isText()
                 && !rows.isMissing(cell)
                 && !(quoting == Quoting.BY_TYPE && rows.scanner().isQuoted(cell))) {
+            CsvScanner row = rows.scanner();
             if (guess.isUnknown()) {
-                firstRow = rows.scanner().row();
-                firstValue = Cells.text(text, from, to);
+                firstRow = row.row();
+                firstValue = row.text(cell);
             }
-            guess.add(text, from, to, () -> "");
+            guess.add(text, row.start(cell), row.end(cell), () -> "");
         }
         return texts.read(text, from, to, out);
     }

@@ -1,5 +1,6 @@
 package io.akkord.table.internal.source.file;
 
+import io.akkord.api.internal.Recorded;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.engine.Workspace;
@@ -20,7 +21,8 @@ public final class DriftedTypes {
     /** The type of a column that has no value in a file. */
     public static final SqlType NO_TYPE = SqlType.scalar("\"NULL\"");
 
-    private static final String NUMBERS_AS_TEXT = ", so its numbers are read as text";
+    /** Ends the guess about a column whose order would mislead. */
+ public static final String NUMBERS_AS_TEXT = ", so its numbers are read as text";
 
     /** A column, and the first file in which it has this type. */
     public record Typed(String name, SqlType type, StoredFile file) {}
@@ -53,6 +55,12 @@ public final class DriftedTypes {
                 .map(guess -> guess.substring(0, guess.lastIndexOf(NUMBERS_AS_TEXT) + NUMBERS_AS_TEXT.length()))
                 .findFirst();
     }
+
+    /** Whether a query of the library may allow for such columns. A workflow that has made it otherwise must repeat that. */
+    public static boolean mayAllowForNumbersAsText() {
+        return Recorded.patched("numbers in the text of tables");
+    }
+
 
     /** Replaces each {@link #NO_TYPE} in a type by what another type has in its place. */
     public static SqlType filled(SqlType open, SqlType other) {

@@ -14,8 +14,9 @@ import java.util.List;
  * The files that make a table.
  *
  * @param patterns absolute
+ * @param refusesHiddenData whether a hidden file that looks like data is an error, and not only a guess
  */
-public record FileSet(List<String> patterns, boolean unionByName, boolean hivePartitioning, boolean filename) {
+public record FileSet(List<String> patterns, boolean unionByName, boolean hivePartitioning, boolean filename, boolean refusesHiddenData) {
     /** Relative paths become absolute here. */
     public static FileSet of(List<String> patterns, GivenOptions options) {
         if (patterns.isEmpty()) {
@@ -28,7 +29,8 @@ public record FileSet(List<String> patterns, boolean unionByName, boolean hivePa
                 absolute,
                 options.flag("union_by_name").orElse(false),
                 options.flag(PathOptions.PARTITIONING).orElse(true),
-                paths.filename().isPresent());
+                paths.filename().isPresent(),
+ true);
     }
 
     /** At least one. */
@@ -37,6 +39,9 @@ public record FileSet(List<String> patterns, boolean unionByName, boolean hivePa
         List<String> guesses = new ArrayList<>();
         for (String pattern : patterns) {
             Listing listing = Listing.of(storage, pattern);
+            if (refusesHiddenData && listing.doubt().isPresent()) {
+                throw new TableException(listing.doubt().get());
+            }
             files.addAll(listing.files());
             guesses.addAll(listing.warnings());
         }

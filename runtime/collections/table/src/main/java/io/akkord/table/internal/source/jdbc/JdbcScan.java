@@ -1,5 +1,7 @@
 package io.akkord.table.internal.source.jdbc;
 
+import io.akkord.database.Dialect;
+import java.sql.Savepoint;
 import io.akkord.api.Operation2;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.engine.Rows;
@@ -34,6 +36,10 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
     /** The class of SQL states for values that cannot be computed. */
     private static final String DATA_EXCEPTION = "22";
 
+    static JdbcScan ofAll(Database database, List<Column> columns) {
+        return new JdbcScan(database, columns, IntStream.range(0, columns.size()).boxed().toList(), Selection.ALL);
+    }
+
     @Override
     public Partition apply(List<String> queries, Integer partition) throws IOException, SQLException {
         try (Workspace workspace = Workspace.open()) {
@@ -43,6 +49,13 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
                     columns);
         }
     }
+
+    Partition read(Connection connection, String query) throws SQLException, IOException {
+        try (Workspace workspace = Workspace.open()) {
+            return Rows.of(workspace, read(connection, query, workspace), columns);
+        }
+    }
+
 
     private String read(Connection connection, String query, Workspace workspace) throws SQLException, IOException {
         try (Statement statement = connection.createStatement()) {
@@ -61,6 +74,10 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
             statement.setFetchSize(
                     statement.getMaxRows() == 0 ? FETCHED_ROWS : Math.min(FETCHED_ROWS, statement.getMaxRows()));
             if (narrowed.isPresent()) {
+                // Only PostgreSQL gives up the transaction after an error, and the snapshot must outlast that.
+                Optional<Savepoint> before = Dialect.of(connection) == Dialect.POSTGRESQL
+                        ? Optional.of(connection.setSavepoint())
+                        : Optional.empty();
                 try {
                     return stage(statement.executeQuery(narrowed.get()), needed, workspace);
                 } catch (SQLException e) {
@@ -69,7 +86,9 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
                     if (!isDataException(e)) {
                         throw e;
                     }
-                    connection.rollback();
+                    if (before.isPresent()) {
+ connection.rollback(before.get());
+ }
                 }
             }
             return stage(

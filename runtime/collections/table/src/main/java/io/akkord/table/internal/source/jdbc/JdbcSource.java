@@ -1,5 +1,7 @@
 package io.akkord.table.internal.source.jdbc;
 
+import io.akkord.api.internal.Recorded;
+import io.akkord.api.Parts;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.table.format.JdbcOptions;
@@ -25,6 +27,7 @@ import java.util.stream.IntStream;
  */
 public record JdbcSource(Database database, String query, Split split) {
     private static final String PUSHDOWN = "pushdown";
+ private static final String SNAPSHOT = "snapshot";
 
     /** Counting may cost as much as reading; a table that is taken to be large is not sent to every task. */
     private static final long ASSUMED_ROWS_A_PARTITION = 1_000_000;
@@ -37,6 +40,7 @@ public record JdbcSource(Database database, String query, Split split) {
     public static Relation relation(Session session, String url, String query, JdbcOptions options) {
         JdbcSource source = GivenOptions.read(options.given(), given -> {
             given.flag(PUSHDOWN);
+ given.flag(SNAPSHOT);
             return new JdbcSource(
                     Database.of(url, given),
                     query.replaceFirst("[;\\s]+$", ""),
@@ -52,14 +56,17 @@ public record JdbcSource(Database database, String query, Split split) {
         List<Column> fetched = declared.stream()
                 .map(column -> DatabaseTexts.isFetchedAsText(column) ? new Column(column.name(), "VARCHAR") : column)
                 .toList();
-        Relation.Narrowable narrowable = source.relation(fetched);
+        boolean sharesSnapshot = source.split().partitions() > 1
+                && GivenOptions.of(options.given()).flag(SNAPSHOT).orElse(true)
+                && Recorded.patched("one snapshot of a database");
+        Relation.Narrowable narrowable = source.relation(fetched, sharesSnapshot);
         Relation rows = pushesDown ? narrowable : narrowable.whole();
         return fetched.equals(declared)
                 ? rows
                 : new Relation.Select(DatabaseTexts.select(declared), Map.of(DatabaseTexts.FETCHED, rows), List.of());
     }
 
-    private Relation.Narrowable relation(List<Column> columns) {
+    private Relation.Narrowable relation(List<Column> columns, boolean sharesSnapshot) {
         Task<List<String>> queries = split.partitions() == 1
                 ? Task.literal(List.of(query))
                 : Task.call(JdbcSource::splitQuery, this, columns).impure();
@@ -69,9 +76,8 @@ public record JdbcSource(Database database, String query, Split split) {
                         columns,
                         ASSUMED_ROWS_A_PARTITION * split.partitions(),
                         List.of(),
-                        true,
-                        List.of()),
-                IntStream.range(0, split.partitions())
+                        true, List.of()),
+ sharesSnapshot ? inOneSnapshot(JdbcScan.ofAll(database, columns), queries) : IntStream.range(0, split.partitions())
                         .mapToObj(i -> Task.combine(
                                         JdbcSource::readQuery,
                                         Task.literal(database),
@@ -82,11 +88,19 @@ public record JdbcSource(Database database, String query, Split split) {
                         .toList());
         return new Relation.Narrowable(whole, (selection, needed) -> {
             JdbcScan scan = new JdbcScan(database, columns, needed, selection);
-            return IntStream.range(0, split.partitions())
+ return sharesSnapshot ? inOneSnapshot(scan, queries) : IntStream.range(0, split.partitions())
                     .mapToObj(i -> Task.combine(scan, queries, Task.literal(i)).impure())
                     .toList();
         });
     }
+
+    private List<Task<Partition>> inOneSnapshot(JdbcScan scan, Task<List<String>> queries) {
+        Task<Parts<Partition>> ranges = Task.combine(SnapshotScan::read, Task.literal(scan), queries).impure();
+        return IntStream.range(0, split.partitions())
+                .mapToObj(i -> Task.part(ranges, i))
+                .toList();
+    }
+
 
     /** @param measures see {@link DeclaredTypes#of} */
     public static List<Column> describeColumns(JdbcSource source, boolean measures) throws IOException {
@@ -107,8 +121,7 @@ public record JdbcSource(Database database, String query, Split split) {
 
     public static Partition readQuery(Database database, List<Column> columns, List<String> queries, int partition)
             throws IOException, SQLException {
-        List<Integer> all = IntStream.range(0, columns.size()).boxed().toList();
-        return new JdbcScan(database, columns, all, Selection.ALL).apply(queries, partition);
+        return JdbcScan.ofAll(database, columns).apply(queries, partition);
     }
 
     static String withoutRows(String query) {

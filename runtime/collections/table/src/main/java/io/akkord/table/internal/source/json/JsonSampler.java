@@ -1,5 +1,6 @@
 package io.akkord.table.internal.source.json;
 
+import io.akkord.table.internal.source.file.DriftedTypes;
 import com.fasterxml.jackson.core.JsonParser;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.engine.Workspace;
@@ -124,7 +125,7 @@ final class JsonSampler implements Sampler {
         List<String> guesses = new ArrayList<>(choice.guesses());
         fields.forEach((name, field) -> field.mixedAt()
                 .ifPresent(place -> guesses.add("column " + ColumnNames.quoted(name)
-                        + " is text, as it has values of several kinds (" + place + "); to override, set types")));
+                        + " is text, as it has values of several kinds (" + place + ")" + (field.hasNumbersAsText() ? DriftedTypes.NUMBERS_AS_TEXT : "") + "; to override, set types")));
         List<String> converted = namesOf(ShapeGuess::convertsStrings);
         if (!converted.isEmpty()) {
             guesses.add("the strings of " + ColumnNames.shown(converted)

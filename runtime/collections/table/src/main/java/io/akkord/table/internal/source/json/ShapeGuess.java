@@ -40,6 +40,7 @@ final class ShapeGuess {
     private Seen seen;
     private ColumnGuess scalars;
     private boolean isGiven;
+ private boolean hasNumbers;
     private boolean hasOnlyNotFinite = true;
     private String mixedAt = "";
 
@@ -72,6 +73,7 @@ final class ShapeGuess {
                 scalars = context.typing.among(List.of());
             }
             hasOnlyNotFinite &= isNotFinite;
+ hasNumbers |= parser.currentToken().isNumeric();
             see(isNotFinite ? Seen.NUMBERS : kindOf(parser.currentToken()), place);
         }
         if (parser.currentToken().isScalarValue()) {
@@ -104,6 +106,11 @@ final class ShapeGuess {
     Optional<String> mixedAt() {
         return mixedAt.isEmpty() ? Optional.empty() : Optional.of(mixedAt);
     }
+
+    boolean hasNumbersAsText() {
+        return seen == Seen.SCALARS && hasNumbers;
+    }
+
 
     Shape shape(String name, FormatChoice choice) {
         List<Shape> shapes = parts.entrySet().stream()

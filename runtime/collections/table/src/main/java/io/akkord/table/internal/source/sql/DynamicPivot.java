@@ -1,5 +1,6 @@
 package io.akkord.table.internal.source.sql;
 
+import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.engine.Workspace;
@@ -105,10 +106,16 @@ public record DynamicPivot(String column, String valuesQuery, String before, Str
         String column = tokens.text(from, hasList ? in : to);
         String values = hasList
                 ? "SELECT CAST(#1 AS VARCHAR) FROM " + tokens.text(in + 1, to) + " WHERE #1 IS NOT NULL"
-                : "SELECT DISTINCT CAST((" + column + ") AS VARCHAR) FROM " + tokens.text(pivot + 1, on) + " WHERE ("
+                : "SELECT DISTINCT " + asText(column) + " FROM " + tokens.text(pivot + 1, on) + " WHERE ("
                         + column + ") IS NOT NULL ORDER BY 1 LIMIT " + (MOST_VALUES + 1);
         return Optional.of(new DynamicPivot(
                 column, inScope(tokens, pivot, values), tokens.text(0, from), tokens.text(to, tokens.size())));
+    }
+
+    /** The order of the columns changes no value, and that of a formatted text is never refused. */
+    private static String asText(String column) {
+        String text = "CAST((" + column + ") AS VARCHAR)";
+        return DriftedTypes.mayAllowForNumbersAsText() ? "printf('%s', " + text + ")" : text;
     }
 
     /** Puts a query under the common table expressions that are visible at a token. */
