@@ -230,8 +230,7 @@ public final class Exprs {
     /**
      * Numbers the rows of a window, starting at 1. Apply this function with {@link Expr#over}.
      *
-     * <p>Tied rows are numbered in unspecified order. For a repeatable result, include a unique column in the window's
-     * order.
+     * <p>Tied rows are numbered in the order of the table.
      */
     public static Expr rowNumber() {
         return call("row_number");

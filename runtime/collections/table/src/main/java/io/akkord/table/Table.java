@@ -1,5 +1,6 @@
 package io.akkord.table;
 
+import io.akkord.table.internal.plan.WindowOrder;
 import io.akkord.api.GraphId;
 import io.akkord.api.StableHash;
 import io.akkord.table.internal.engine.Sql;
@@ -54,7 +55,7 @@ public sealed class Table extends TableActions permits CachedTable {
     private static final String PLACE = "(getvariable('partition')::BIGINT << 40) + row_number() OVER ()";
     private static final int MOST_SHOWN = 20;
 
-    static final String POSITION = Sql.name("position of the row#");
+    static final String POSITION = Sql.name(WindowOrder.POSITION);
 
     Table(Runner runner, Relation relation) {
         this(runner, relation, SchemaCache.of(relation));

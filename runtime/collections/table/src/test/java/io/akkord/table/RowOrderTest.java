@@ -30,6 +30,16 @@ private final Tables divided = tables.withPartitionBytes(8000);
     }
 
     @Test
+    void anOperationThatRunsAsDuckDbWroteItGetsItsRowsInOrder() {
+        Table ranked = tables.withPartitionBytes(1 << 20)
+                .sql("select i, rank() over (order by i desc) as place from range(5) t(i)");
+
+        assertThat(lines(ranked.unionAll(ranked).limit(2))).containsExactly("0 5", "1 4");
+        assertThat(lines(ranked.where("place > 0").with("word", "'a' collate nocase").limit(2))).containsExactly("0 5 a", "1 4 a");
+    }
+
+
+    @Test
     void aQueryThatCannotSeeTheOrderDoesNotRestoreIt() {
         assertThat(lagged.explain()).contains("create_sort_key");
         assertThat(lagged.agg(Exprs.sum("before")).explain()).doesNotContain("create_sort_key");

@@ -40,7 +40,7 @@ final class Fallbacks {
 
     /**
      * Returns what {@code spread} plans, or else one task. The whole query is {@link NotDistributable} if that
-     * cannot be planned either, or if it has no table with several partitions.
+     * cannot be planned either, or if nothing in it needs the planner: a table with several partitions, a window or a random value.
      */
     Ordered plan(QueryWalk walk, JsonNode query, Supplier<Ordered> spread) {
         Stages stages = walk.stages();
@@ -52,7 +52,9 @@ final class Fallbacks {
                         hasRecursion && (definesRecursion(query) || limitsRecursion(query)), "a recursion");
                 return spread.get();
             } catch (NotDistributable cause) {
-                isAbandoned = isAbandoned || !Trees.contains(plan, node -> hasPartitions(walk, node));
+                isAbandoned = isAbandoned
+                        || !Trees.contains(
+                                plan, node -> hasPartitions(walk, node) || OrderUse.needsPlanner(node));
                 if (isAbandoned) {
                     throw cause;
                 }

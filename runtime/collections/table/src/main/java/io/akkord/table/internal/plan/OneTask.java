@@ -89,12 +89,12 @@ final class OneTask {
         return reference.set("sample", table.get("sample"));
     }
 
-    /** Whether a subquery reads stored rows, and names no table or column of the query around it. */
+    /** Whether a subquery reads stored rows or needs the planner, and names no table or column of the query around it. */
     private boolean isIndependent(JsonNode query, boolean repeats) {
         Set<String> outerTables = new HashSet<>(localTables);
         outerTables.removeAll(definedTables(query));
         Set<String> aliases = new HashSet<>(query.findValuesAsText("alias"));
-        return Trees.contains(query, node -> walk.storedTable(node).isPresent())
+        return Trees.contains(query, node -> walk.storedTable(node).isPresent() || (!repeats && OrderUse.needsPlanner(node)))
                 && query.findValuesAsText("table_name").stream().noneMatch(outerTables::contains)
                 && query.findValues("column_names").stream()
                         .allMatch(path -> path.size() == 1

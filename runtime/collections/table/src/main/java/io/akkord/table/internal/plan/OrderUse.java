@@ -111,6 +111,12 @@ record OrderUse(Dialect dialect, boolean isTotal) {
         return Trees.contains(select.path("select_list"), node -> Trees.function(node).equals("unnest"));
     }
 
+    /** Whether the engine alone would lose the order of the rows, or their random values, at a node. */
+    static boolean needsPlanner(JsonNode node) {
+        return Trees.is(node, "WINDOW") || Draws.isDraw(node);
+    }
+
+
     /** For an entry of WITH, wherever a query or a table reads it. */
     boolean ofCommonTable(String name, JsonNode node, boolean isSeen) {
         boolean isSeenByEntry = Trees.elements(node.at("/cte_map/map"))
@@ -122,7 +128,7 @@ record OrderUse(Dialect dialect, boolean isTotal) {
                     case "SELECT_NODE" -> ofCommonTable(name, node.path("from_table"), ofInput(node, isSeen));
                     case "SET_OPERATION_NODE" ->
                         Trees.elements(node.path("children"))
-                                .anyMatch(side -> ofCommonTable(name, side, isSeen && QueryWalk.isUnionAll(node)));
+                                .anyMatch(side -> ofCommonTable(name, side, Modifiers.readOrder(node, isSeen) && QueryWalk.isUnionAll(node)));
                     case "JOIN" ->
                         Stream.of("left", "right")
                                 .anyMatch(side -> ofCommonTable(name, node.path(side), ofSide(node, side, isSeen)));

@@ -1,5 +1,7 @@
 package io.akkord.table.internal.plan;
 
+import io.akkord.table.internal.plan.syntax.Expression;
+import io.akkord.table.internal.plan.syntax.Scope;
 import io.akkord.table.internal.plan.exchange.Ordered;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.plan.exchange.Fragment;
@@ -103,7 +105,15 @@ record QueryWalk(
     }
 
     private Ordered setOperation(JsonNode query, boolean needsOrder) {
-        NotDistributable.when(!query.path("modifiers").isEmpty(), "a set operation with clauses of its own");
+        NotDistributable.when(
+                Trees.elements(query.path("modifiers")).anyMatch(clause -> !Trees.type(clause).equals("LIMIT_MODIFIER")),
+                "a set operation with clauses of its own");
+        Ordered rows = combined(query, Modifiers.readOrder(query, needsOrder));
+        return new Modifiers(query, new Scope(dialect), stages, orderUse.isTotal())
+                .apply(rows, Expression.of(rows.rows().fields()), needsOrder);
+    }
+
+    private Ordered combined(JsonNode query, boolean needsOrder) {
         boolean appends = isUnionAll(query);
         List<Ordered> sides = (appends ? sidesOfUnion(query) : Trees.elements(query.path("children")))
                 .map(side -> walk(side, appends && needsOrder).arranged(stages))

@@ -187,8 +187,14 @@ final class SelectWalk {
         if (windows.isEmpty()) {
             return input;
         }
-        boolean keepPlaces = windows.stream().allMatch(WindowOrder::keepsPlaces);
-        Ordered rows = keepPlaces ? input.arranged(query.stages()) : input.pinned(query.stages());
+        Ordered rows;
+        if (windows.stream().allMatch(window -> WindowOrder.isByPosition(window, scope))) {
+            rows = input.unordered();
+        } else if (windows.stream().allMatch(WindowOrder::keepsPlaces)) {
+            rows = input.arranged(query.stages());
+        } else {
+            rows = input.pinned(query.stages());
+        }
         List<WindowCall> calls = new ArrayList<>();
         for (JsonNode window : windows) {
             Field result = fields.fresh(window.path("function_name").asText());

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Set;
 
 /** Lets the order of a table decide among the rows that the ORDER BY of a window leaves tied. */
-final class WindowOrder {
+public final class WindowOrder {
+    /** The column with which a method numbers the rows. The method sorts by it again after its windows. */
+    public static final String POSITION = "position of the row#";
+
     private static final Set<String> COUNTING = Set.of("row_number", "ntile", "lag", "lead");
     private static final Set<String> CHOOSING = Set.of(
             "first_value",
@@ -60,6 +63,13 @@ final class WindowOrder {
                 && window.path("orders").isEmpty()
                 && window.path("arg_orders").isEmpty();
     }
+
+    static boolean isByPosition(JsonNode window, Scope scope) {
+        return scope.lookUp(window.at("/orders/0/expression"))
+                .filter(field -> field.label().equals(POSITION))
+                .isPresent();
+    }
+
 
     /** Returns a call with further sort keys if it is positional. */
     static JsonNode breakingTies(JsonNode window, List<SortKey> keys, Scope scope) {

@@ -98,7 +98,7 @@ class SpreadTest {
     void aStageThatDecidesTiesOrDrawsRowsIsKeptDurably() throws Exception {
         for (String sql : List.of(
                 "select lag(id) over (order by n) from sales",
-                "select id, row_number() over (order by n) from sales",
+                "select id, row_number() over (order by n) r from sales",
                 "from sales qualify row_number() over (partition by g order by n) = 1",
                 "from sales using sample 10 rows")) {
             assertThat(stages(plan(sql).explain()))
@@ -106,7 +106,7 @@ class SpreadTest {
                     .isNotEmpty()
                     .allMatch(stage -> stage.contains("kept durably"));
         }
-        assertThat(stages(plan("select k, row_number() over () from (select distinct k, s from sales)").explain()))
+        assertThat(stages(plan("select k, row_number() over () r from (select distinct k, s from sales)").explain()))
                 .filteredOn(stage -> stage.contains("row_number()"))
                 .isNotEmpty()
                 .allMatch(stage -> stage.contains("kept durably"));
