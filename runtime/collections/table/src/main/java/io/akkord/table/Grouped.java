@@ -39,7 +39,7 @@ public final class Grouped {
     }
 
     /**
-     * Returns a lazy table with one row per group, containing the keys followed by the given aggregates. 
+     * Returns a lazy table with one row per group, containing the keys followed by the given aggregates.
      */
     public Table agg(Expr... aggregates) {
         return table.select(Stream.concat(keys.stream(), Stream.of(aggregates)).toList(), groupBy());
@@ -52,7 +52,7 @@ public final class Grouped {
 
     /**
      * Calls a Java function once for each group, and returns a lazy table of all records that it returns. The groups are
-     * divided among the workers, and each group must fit in the memory of one task. 
+     * divided among the workers, and each group must fit in the memory of one task.
      *
      * <p>The function must be deterministic and free of side effects. This method blocks until a worker has inspected
      * it. pandas calls this operation {@code apply}, and PySpark calls it {@code applyInPandas}.
