@@ -1,10 +1,10 @@
 package io.akkord.table;
 
-import io.akkord.table.internal.query.Seed;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.query.ColumnUse;
 import io.akkord.table.internal.query.Relation;
+import io.akkord.table.internal.query.Seed;
 import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.internal.value.Parameter;
 import io.akkord.table.schema.TableException;

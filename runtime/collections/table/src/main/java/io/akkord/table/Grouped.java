@@ -1,6 +1,5 @@
 package io.akkord.table;
 
-import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.api.Operation;
 import io.akkord.api.Operation2;
 import io.akkord.api.Portable;
@@ -8,6 +7,7 @@ import io.akkord.table.internal.convert.InferredRows;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.function.GroupFunction;
 import io.akkord.table.internal.query.ColumnUse;
+import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.value.ClassToken;
 import io.akkord.table.internal.value.Names;
 import io.akkord.table.internal.value.TypeInference;
@@ -136,7 +136,9 @@ public final class Grouped {
      */
     public Table pivot(String column, Expr aggregate) {
         // The order of the columns changes no value, and that of lists is never refused.
-        Expr key = DriftedTypes.mayAllowForNumbersAsText() ? Exprs.call("list_value", Exprs.col(column)) : Exprs.col(column);
+        Expr key = DriftedTypes.mayAllowForNumbersAsText()
+                ? Exprs.call("list_value", Exprs.col(column))
+                : Exprs.col(column);
         List<Row> found = table.unnamed()
                 .select(column)
                 .distinct()

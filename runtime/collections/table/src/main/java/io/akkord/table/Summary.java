@@ -1,13 +1,13 @@
 package io.akkord.table;
 
-import io.akkord.table.internal.source.file.DriftedTypes;
-import io.akkord.table.internal.query.Notices;
-import java.util.function.Predicate;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.query.ColumnUse;
+import io.akkord.table.internal.query.Notices;
+import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.value.SqlType;
 import io.akkord.table.schema.Column;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The query of {@link Table#describe}: aggregates that partitions can share, in one row, which is then turned into many. */
 final class Summary {
@@ -18,7 +18,8 @@ final class Summary {
         List<String> guesses = columns.stream().anyMatch(Summary::isText) && DriftedTypes.mayAllowForNumbersAsText()
                 ? table.in(table.runner.telling(Notices.to(_ -> {}))).guesses()
                 : List.of();
-        Predicate<Column> misleading = column -> isText(column) && DriftedTypes.numbersAsText(column.name(), guesses).isPresent();
+        Predicate<Column> misleading = column -> isText(column)
+                && DriftedTypes.numbersAsText(column.name(), guesses).isPresent();
         String figures = Sql.list(columns.size(), i -> figures(columns.get(i), i, !misleading.test(columns.get(i))));
         String rows = Sql.list(columns.size(), i -> row(columns.get(i), i));
         return table.select(List.of(Exprs.expr("count(*) AS total, " + figures)), "", ColumnUse.LISTED_AND_READ)

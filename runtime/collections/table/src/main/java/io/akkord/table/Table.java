@@ -1,9 +1,9 @@
 package io.akkord.table;
 
-import io.akkord.table.internal.plan.WindowOrder;
 import io.akkord.api.GraphId;
 import io.akkord.api.StableHash;
 import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.plan.WindowOrder;
 import io.akkord.table.internal.query.ColumnUse;
 import io.akkord.table.internal.query.Relation;
 import io.akkord.table.internal.query.Runner;

@@ -345,7 +345,6 @@ public abstract sealed class TableActions permits Table {
         return runner.orderingAllRows().planReading(relation, true);
     }
 
-
     @SuppressWarnings({"unchecked", "NullAway"
     }) // it makes what it is asked for; only a single column gives nulls, as it has them
     private static <T> Function<List<@Nullable Object>, T> maker(Class<T> type, Query query) {

@@ -79,7 +79,8 @@ public final class Tables {
                 new QueryLabels(),
                 SqlContext.DEFAULT,
                 Optional.empty(),
-                false, false,
+                false,
+                false,
                 Optional.empty()));
     }
 

@@ -36,8 +36,10 @@ class DoubtfulTextTest extends WithTables {
         Table prices = tables.csv(url);
 
         assertThat(lines(prices.describe().select("count", "max"))).containsExactly("4 tea", "4 NULL");
-        assertThat(prices.groupBy("item").pivot("price", Exprs.count()).columns()).hasSize(5);
-        assertThat(tables.sql("pivot {0} on price using count(*)", prices).columns()).hasSize(5);
+        assertThat(prices.groupBy("item").pivot("price", Exprs.count()).columns())
+                .hasSize(5);
+        assertThat(tables.sql("pivot {0} on price using count(*)", prices).columns())
+                .hasSize(5);
         assertThat(lines(tables.sql("select max(price) from read_csv('" + url + "', types = {'price': 'VARCHAR'})")))
                 .containsExactly("8.25");
     }
@@ -65,7 +67,8 @@ class DoubtfulTextTest extends WithTables {
     void anEmptyRowWithACellForEachColumnIsData() throws IOException {
         assertThat(lines(tables.csv(file("a.csv", "n\n1\n\n3\n")))).containsExactly("1", "NULL", "3");
         assertThat(lines(tables.csv(file("b.csv", "a,b\n1,2\n\n,\n")))).containsExactly("1 2", "NULL NULL");
-        assertThat(tables.csv(folder + "/a.csv", CsvOptions.DEFAULT.with("keep_empty_rows", false)).count())
+        assertThat(tables.csv(folder + "/a.csv", CsvOptions.DEFAULT.with("keep_empty_rows", false))
+                        .count())
                 .isEqualTo(2);
         assertRefused(tables.csv(file("c.csv", "a,b\nx,2\nTotal,2\n,\n"))::rows, "skip_footer = 1");
     }

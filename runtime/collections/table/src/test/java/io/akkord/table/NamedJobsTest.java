@@ -119,7 +119,9 @@ class NamedJobsTest extends WithTables {
     }
 
     private static void assertOutdated(Runnable action, String... words) {
-        assertThatThrownBy(action::run).isInstanceOf(GraphRejectedException.class).hasMessageContainingAll(words);
+        assertThatThrownBy(action::run)
+                .isInstanceOf(GraphRejectedException.class)
+                .hasMessageContainingAll(words);
     }
 
     @Test

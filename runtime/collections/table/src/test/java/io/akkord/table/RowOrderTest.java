@@ -1,6 +1,5 @@
 package io.akkord.table;
 
-import java.util.stream.LongStream;
 import static io.akkord.table.Exprs.by;
 import static io.akkord.table.Exprs.lag;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,12 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 class RowOrderTest extends WithTables {
     record Sale(long day, long shop, long sold) {}
 
-private final Tables divided = tables.withPartitionBytes(8000);
+    private final Tables divided = tables.withPartitionBytes(8000);
     private final Table sales = divided.of(LongStream.range(0, 600)
             .mapToObj(day -> new Sale(day, day % 50, day * 37 % 101))
             .toList());
-    private final Table lagged =
-            sales.orderBy("day desc").with("before", lag("sold", 1).over(by("shop").orderBy("day")));
+    private final Table lagged = sales.orderBy("day desc")
+            .with("before", lag("sold", 1).over(by("shop").orderBy("day")));
 
     @Test
     void aWindowKeepsTheLastSort() {
@@ -35,9 +35,11 @@ private final Tables divided = tables.withPartitionBytes(8000);
                 .sql("select i, rank() over (order by i desc) as place from range(5) t(i)");
 
         assertThat(lines(ranked.unionAll(ranked).limit(2))).containsExactly("0 5", "1 4");
-        assertThat(lines(ranked.where("place > 0").with("word", "'a' collate nocase").limit(2))).containsExactly("0 5 a", "1 4 a");
+        assertThat(lines(ranked.where("place > 0")
+                        .with("word", "'a' collate nocase")
+                        .limit(2)))
+                .containsExactly("0 5 a", "1 4 a");
     }
-
 
     @Test
     void aQueryThatCannotSeeTheOrderDoesNotRestoreIt() {
@@ -57,7 +59,9 @@ private final Tables divided = tables.withPartitionBytes(8000);
                 select day, unnest([1, 2]) as n, (select max(sold) from {0}) as most from {1}
                 where day in (select sold from {0}) and before is not null""", sales, lagged);
         try (Stream<Row> rows = table.stream()) {
-            assertThat(rows.map(row -> 10 * row.getLong("day") - row.getLong("n")).toList().reversed())
+            assertThat(rows.map(row -> 10 * row.getLong("day") - row.getLong("n"))
+                            .toList()
+                            .reversed())
                     .hasSize(102)
                     .isSorted();
         }
@@ -83,7 +87,8 @@ private final Tables divided = tables.withPartitionBytes(8000);
 
     @Test
     void aRandomFilterOrShuffleIsTheSameInEachQueryButNotInAnotherTable() {
-        Table shuffled = sales.where("random() < 0.5").orderBy(Exprs.expr("random()").asc());
+        Table shuffled =
+                sales.where("random() < 0.5").orderBy(Exprs.expr("random()").asc());
         List<Long> days = shuffled.select("day").toList(Long.class);
         assertThat(shuffled.select("shop").toList(Long.class))
                 .isEqualTo(days.stream().map(day -> day % 50).toList());
@@ -110,11 +115,10 @@ private final Tables divided = tables.withPartitionBytes(8000);
 
     @Test
     void aRestartedProgramContinuesWithTheRandomValuesOfItsJob() {
-        List<Row> training = sales.with("r", "random()").where("r < 0.8").named("training").rows();
+        List<Row> training =
+                sales.with("r", "random()").where("r < 0.8").named("training").rows();
         Table again = sales.with("r", "random()");
         assertThat(again.where("r < 0.8").named("training").rows()).isEqualTo(training);
         assertThat(again.where("r < 0.8").rows()).isEqualTo(training);
     }
-
-
 }

@@ -69,7 +69,8 @@ class TableProgramsTest extends WithTables {
         List<String> expected = new PythonScript("AKKORD_PYTHON", Assumptions::abort).run("programs.py", folder);
         Table whole = tables.withPartitionBytes(1 << 26).parquet(folder + "/whole.parquet");
         Table parts = tables.withPartitionBytes(ROWS * 5L).parquet(folder + "/parts");
-        assertThat(Stream.of(whole, parts).map(table -> table.tasks().partitions(Row.class).size()))
+        assertThat(Stream.of(whole, parts)
+                        .map(table -> table.tasks().partitions(Row.class).size()))
                 .containsExactly(1, 7);
         return IntStream.range(0, programs.size())
                 .mapToObj(i -> DynamicTest.dynamicTest(programs.get(i), () -> {
@@ -145,7 +146,8 @@ class TableProgramsTest extends WithTables {
             case "sort" -> table.orderBy(step[1] + " " + step[2]);
             case "window" -> table.with(step[1], window(step).cast("BIGINT"));
             case "filter" -> table.where(col(step[1]).mod(3).ne(1));
-            case "among" -> table.where(col(step[1]).in(LongStream.range(2, 30).boxed().toList()));
+            case "among" ->
+                table.where(col(step[1]).in(LongStream.range(2, 30).boxed().toList()));
             case "compute" -> table.with(step[1], "(id + b) % 7");
             case "limit" -> table.limit(Long.parseLong(step[1]));
             case "unique" -> table.dropDuplicates(step[1]);
@@ -158,11 +160,15 @@ class TableProgramsTest extends WithTables {
                         .limit(2L * ROWS);
             case "group" ->
                 table.groupBy("b", "a")
-                        .agg(Exprs.min("id").as("id"), Exprs.call("first", col("x")).as("x"));
+                        .agg(
+                                Exprs.min("id").as("id"),
+                                Exprs.call("first", col("x")).as("x"));
             case "array" -> {
                 String[] names = table.columns().toArray(String[]::new);
                 yield TableArrays.table(own, TableArrays.matrix(table, DType.DOUBLE), names)
-                        .select(Stream.of(names).map(name -> col(name).cast("BIGINT")).toArray(Expr[]::new));
+                        .select(Stream.of(names)
+                                .map(name -> col(name).cast("BIGINT"))
+                                .toArray(Expr[]::new));
             }
             case "bag" -> own.of(table.toBag(Values.class), Values.class);
             case "cache" -> table.cache();

@@ -94,7 +94,6 @@ class TableWriterTest extends WithTables {
         assertThat(cached.write().overwrite().file(file.toString())).isOne();
     }
 
-
     @Test
     void aSingleFileThatAnotherWriterChangesMeanwhileIsKept() throws IOException {
         Path file = Files.writeString(directory.resolve("a.csv"), "id\n1\n");

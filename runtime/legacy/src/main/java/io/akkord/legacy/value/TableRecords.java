@@ -93,7 +93,8 @@ final class TableRecords {
                     SOURCE + "csv.CsvSettings",
                     RecordChange.ofMembers(
                             settings -> settings.with("notNull", List.of()),
-                            settings -> settings.without(CSV_MEMBERS).without("keepsSpacesOfText", "keepsRowsOfNulls"))),
+                            settings ->
+                                    settings.without(CSV_MEMBERS).without("keepsSpacesOfText", "keepsRowsOfNulls"))),
             entry(SOURCE + "csv.CsvFormat", RecordChange.ofMembers(format -> format, TableRecords::writeCsv)),
             entry(CSV_READER, new RecordChange(TableRecords::readCsv, present -> present)),
             entry(CSV_EXTRAS, RecordChange.MERGED),

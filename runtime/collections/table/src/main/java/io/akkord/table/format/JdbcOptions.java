@@ -63,7 +63,6 @@ public record JdbcOptions(List<Option> given) {
         return with("snapshot", isShared);
     }
 
-
     /**
      * Sets whether filters, the column selection and the limit are pushed down into the database query. The default is
      * true.

@@ -1,12 +1,11 @@
 package io.akkord.formats.json;
 
-import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.impl.PropertyValueBuffer;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.formats.name.NameMatching;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +25,12 @@ final class Misspellings {
     private static final Set<Class<?>> OPTIONAL =
             Set.of(Optional.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class);
 
-
-
     private static final int MAX_SHOWN_CHARS = 100;
 
     /** An ignored field, and an optional component that it resembles. */
     record Suspect(String field, SettableBeanProperty component) {}
 
     private final Map<String, List<Suspect>> suspectsByField = new ConcurrentHashMap<>();
-
 
     List<Suspect> suspects(String ignored, Collection<SettableBeanProperty> components) {
         List<Suspect> suspects = suspectsByField.get(ignored);
@@ -64,6 +60,4 @@ final class Misspellings {
             }
         }
     }
-
-
 }

@@ -92,7 +92,7 @@ public record Listing(List<StoredFile> files, List<String> warnings, Optional<St
                                 .filter(file -> needsAllParts || !file.isDisplaced())
                                 .toList()),
                         List.copyOf(warnings),
- doubt(walk));
+                        doubt(walk));
             }
             before = after;
         }
@@ -169,7 +169,6 @@ public record Listing(List<StoredFile> files, List<String> warnings, Optional<St
                 .map(file -> file + " looks like data, but names that begin with _ are hidden; write {*,_*} in the"
                         + " pattern to read such files, or [!_]* to leave them out");
     }
-
 
     private static String ending(Entry entry) {
         String name = entry.location().name();

@@ -34,7 +34,7 @@ class TableStagesTest {
         try (AkkordNode node =
                 AkkordNode.startLocal(ConfigFactory.parseMap(Map.of("akkord.directory", directory.toString()))
                         .withFallback(ConfigFactory.load()))) {
-            Table totals = Tables.in(node.akkord()).sql("select shop, sum(amount) from '" + file + "' group by shop");
+            Table totals = Tables.in(node.akkord()).sql("select shop, sum(amount) from '" + file + "' group by shop order by shop");
             assertThat(totals.rows()).hasSize(2);
             explained = totals.explain();
 
@@ -56,7 +56,7 @@ class TableStagesTest {
                     .extracting(QueryLabel::text)
                     .containsExactly(
                             "select {'password': ***, 'url': 'postgresql://***@db/shop'}",
-                            "select shop, sum(amount) from '" + file + "' group by shop");
+                            "select shop, sum(amount) from '" + file + "' group by shop order by shop");
         }
 
         try (GraphJournal journal = GraphJournal.open(directory.resolve("journal"))) {

@@ -69,8 +69,9 @@ public final class ArrayRows {
             for (int first = 0; first < chunk.size(); first += width) {
                 for (int column = 0; column < width; column++) {
                     if (isFloating && isNaNMissing && Double.isNaN(chunk.element(first + column))) {
- buffers.get(column).addNull();
- } else if (isFloating) { buffers.get(column).addDouble(chunk.element(first + column));
+                        buffers.get(column).addNull();
+                    } else if (isFloating) {
+                        buffers.get(column).addDouble(chunk.element(first + column));
                     } else {
                         buffers.get(column).addLong(chunk.wholeElement(first + column));
                     }

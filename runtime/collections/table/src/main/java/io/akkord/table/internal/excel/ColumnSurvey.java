@@ -1,10 +1,10 @@
 package io.akkord.table.internal.excel;
 
-import io.akkord.table.internal.source.cell.NumbersInText;
-import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.source.cell.CellType;
 import io.akkord.table.internal.source.cell.Cells;
+import io.akkord.table.internal.source.cell.NumbersInText;
 import io.akkord.table.internal.source.file.ColumnNames;
+import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.source.staging.ColumnBuffer;
 import java.util.EnumMap;
 import java.util.List;
@@ -23,7 +23,7 @@ final class ColumnSurvey {
 
     private final NumbersInText asText = new NumbersInText();
 
- private String firstMissing = "";
+    private String firstMissing = "";
     private String firstFaulty = "";
     private long faulty;
     private boolean hasWords;
@@ -47,9 +47,9 @@ final class ColumnSurvey {
         } else {
             hasWords = hasWords || (cell.isText() && !Cells.looksLikeValue(cell.text()));
             if (cell.isText()) {
- asText.add(cell.text());
- }
- if (!examples.containsKey(cell.kind())) {
+                asText.add(cell.text());
+            }
+            if (!examples.containsKey(cell.kind())) {
                 examples.put(cell.kind(), cell + " of " + place);
             }
         }
@@ -62,7 +62,7 @@ final class ColumnSurvey {
         firstFaulty = faulty == 0 ? later.firstFaulty : firstFaulty;
         faulty += later.faulty;
         hasWords |= later.hasWords;
- asText.addAll(later.asText);
+        asText.addAll(later.asText);
         return this;
     }
 
@@ -80,11 +80,18 @@ final class ColumnSurvey {
         CellType type = given.orElseGet(
                 () -> examples.isEmpty() && !settings.isEmptyText() ? CellType.of("DOUBLE") : commonType());
         boolean isText = type.equals(CellType.VARCHAR);
-        if (isText && given.isEmpty() && !examples.isEmpty() && (examples.size() > 1 || !hasWords || asText.misleads())) {
+        if (isText
+                && given.isEmpty()
+                && !examples.isEmpty()
+                && (examples.size() > 1 || !hasWords || asText.misleads())) {
             guesses.add(column + " is text because "
                     + (examples.size() > 1 ? "it mixes " : "the sheet stores it so, as it does ")
                     + String.join(" and ", examples.values())
-                    + (examples.containsKey(Cell.Kind.WHOLE) || examples.containsKey(Cell.Kind.NUMBER) || asText.misleads() ? DriftedTypes.NUMBERS_AS_TEXT : "")
+                    + (examples.containsKey(Cell.Kind.WHOLE)
+                                    || examples.containsKey(Cell.Kind.NUMBER)
+                                    || asText.misleads()
+                            ? DriftedTypes.NUMBERS_AS_TEXT
+                            : "")
                     + "; to override, set types");
         }
         if (!isText && !firstMissing.isEmpty()) {

@@ -157,7 +157,6 @@ final class Attempt implements Runner.Observer {
         return graphs.note(name, text);
     }
 
-
     @Override
     public Query planning(Runner runner, Supplier<Query> recorded, Supplier<Query> fresh) {
         Inputs planned = new Inputs(runner, isOwn, fresh);

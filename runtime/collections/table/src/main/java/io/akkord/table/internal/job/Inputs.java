@@ -1,11 +1,8 @@
 package io.akkord.table.internal.job;
 
-import io.akkord.api.internal.Redaction;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.Map;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Redaction;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.internal.lake.LakeTableSource;
 import io.akkord.table.internal.query.ListedValues;
@@ -14,6 +11,9 @@ import io.akkord.table.internal.query.Runner;
 import io.akkord.table.internal.query.SourceUse;
 import io.akkord.table.internal.source.TableSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -67,7 +67,8 @@ final class Inputs {
         List<String> after = versions(now);
         return IntStream.range(0, after.size())
                 .filter(i -> i >= before.size() || !after.get(i).equals(before.get(i)))
-                .mapToObj(i -> "its input " + now.sources().get(i).listing().facts().label() + " has changed" + firstDifference(now, i))
+                .mapToObj(i -> "its input "
+                        + now.sources().get(i).listing().facts().label() + " has changed" + firstDifference(now, i))
                 .toList();
     }
 
@@ -81,7 +82,8 @@ final class Inputs {
                 .filter(url -> !isOwn.test(url) && !Objects.equals(before.get(url), after.get(url)))
                 .findFirst()
                 .map(url -> " (" + Redaction.message(url)
-                        + (!before.containsKey(url) ? " is new" : after.containsKey(url) ? " differs" : " is gone") + ")")
+                        + (!before.containsKey(url) ? " is new" : after.containsKey(url) ? " differs" : " is gone")
+                        + ")")
                 .orElse("");
     }
 

@@ -1,6 +1,5 @@
 package io.akkord.table.internal.operand;
 
-import java.util.function.Predicate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.table.internal.plan.syntax.Dialect;
@@ -9,6 +8,7 @@ import io.akkord.table.internal.value.Parameter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**

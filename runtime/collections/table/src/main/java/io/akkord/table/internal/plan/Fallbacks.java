@@ -1,8 +1,8 @@
 package io.akkord.table.internal.plan;
 
-import io.akkord.table.internal.plan.exchange.Ordered;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.plan.exchange.Fragment;
+import io.akkord.table.internal.plan.exchange.Ordered;
 import io.akkord.table.internal.plan.exchange.Stages;
 import io.akkord.table.internal.plan.syntax.Collations;
 import io.akkord.table.internal.plan.syntax.Dialect;
@@ -53,8 +53,7 @@ final class Fallbacks {
                 return spread.get();
             } catch (NotDistributable cause) {
                 isAbandoned = isAbandoned
-                        || !Trees.contains(
-                                plan, node -> hasPartitions(walk, node) || OrderUse.needsPlanner(node));
+                        || !Trees.contains(plan, node -> hasPartitions(walk, node) || OrderUse.needsPlanner(node));
                 if (isAbandoned) {
                     throw cause;
                 }
@@ -67,7 +66,7 @@ final class Fallbacks {
         try {
             Fragment rows = new OneTask(walk).plan(query);
             explainLastStage(stages, reason);
- return Ordered.of(rows, true, Ordered.NO_SOURCE);
+            return Ordered.of(rows, true, Ordered.NO_SOURCE);
         } catch (NotDistributable cause) {
             isAbandoned = true;
             throw new NotDistributable(reason);

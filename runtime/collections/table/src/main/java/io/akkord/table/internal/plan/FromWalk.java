@@ -1,12 +1,12 @@
 package io.akkord.table.internal.plan;
 
-import io.akkord.table.internal.plan.exchange.Stages;
-import io.akkord.table.internal.plan.exchange.Ordered;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.plan.exchange.Fragment;
 import io.akkord.table.internal.plan.exchange.Join;
 import io.akkord.table.internal.plan.exchange.Joins;
+import io.akkord.table.internal.plan.exchange.Ordered;
+import io.akkord.table.internal.plan.exchange.Stages;
 import io.akkord.table.internal.plan.exchange.StoredTable;
 import io.akkord.table.internal.plan.exchange.Verbatim;
 import io.akkord.table.internal.plan.syntax.Expression;
@@ -118,7 +118,8 @@ record FromWalk(QueryWalk query, Scope scope) {
         String sql = "(VALUES " + Sql.list(rows, row -> "(" + Sql.list(row, Expression::sql) + ")") + ")";
         return generated(
                 Fragment.constant(
-                        Expression.around(sql, rows.stream().flatMap(List::stream).toList()),
+                        Expression.around(
+                                sql, rows.stream().flatMap(List::stream).toList()),
                         fresh(rows.getFirst().size()),
                         rows.size()),
                 needsOrder);

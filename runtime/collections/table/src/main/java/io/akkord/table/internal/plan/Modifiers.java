@@ -1,12 +1,10 @@
 package io.akkord.table.internal.plan;
 
-import java.util.stream.Collectors;
-import java.util.Set;
-import io.akkord.table.internal.plan.exchange.Ordered;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.akkord.table.internal.plan.exchange.Aggregations;
 import io.akkord.table.internal.plan.exchange.Fragment;
+import io.akkord.table.internal.plan.exchange.Ordered;
 import io.akkord.table.internal.plan.exchange.SortKey;
 import io.akkord.table.internal.plan.exchange.Sorts;
 import io.akkord.table.internal.plan.exchange.Stages;
@@ -19,7 +17,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -30,8 +30,8 @@ final class Modifiers {
     private final JsonNode distinct;
     private final JsonNode orders;
     private final JsonNode limit;
- private final JsonNode select;
- private final boolean isTotal;
+    private final JsonNode select;
+    private final boolean isTotal;
 
     /** @param isTotal see {@link OrderUse} */
     Modifiers(JsonNode select, Scope scope, Stages stages, boolean isTotal) {
@@ -95,7 +95,8 @@ final class Modifiers {
         List<Expression> by = Trees.elements(orders)
                 .map(order -> scope.expression(order.path("expression")))
                 .toList();
-        Stream<Expression> hidden = Stream.of(on, by, input.sortKeys().stream().map(SortKey::value).toList())
+        Stream<Expression> hidden = Stream.of(
+                        on, by, input.sortKeys().stream().map(SortKey::value).toList())
                 .flatMap(List::stream)
                 .distinct()
                 .filter(each -> !columns.contains(each));
@@ -108,7 +109,8 @@ final class Modifiers {
                 .toList();
         Ordered rows = OrderUse.unnests(select) ? input.after(projected).multiplied() : input.after(projected);
         rows = distinct.isObject()
-                ? distinct(rows, (on.isEmpty() ? columns : on).stream().map(field).toList(), order)
+                ? distinct(
+                        rows, (on.isEmpty() ? columns : on).stream().map(field).toList(), order)
                 : rows.sortedBy(order);
         if (limit.isObject()) {
             rows = Ordered.of(limit(rows), true, rows.source());
@@ -118,7 +120,9 @@ final class Modifiers {
     }
 
     private Ordered distinct(Ordered input, List<Field> keys, List<SortKey> order) {
-        Ordered rows = (choosesRows(select) ? input : input.unordered()).sortedBy(order).pinned(stages);
+        Ordered rows = (choosesRows(select) ? input : input.unordered())
+                .sortedBy(order)
+                .pinned(stages);
         Ordered result =
                 rows.after(new Aggregations(stages).distinctOn(rows.rows(), Expression.of(keys), rows.sortKeys()));
         return isTotal && !choosesRows(select) ? result.identifiedBy(keys).sortedBy(order) : result;

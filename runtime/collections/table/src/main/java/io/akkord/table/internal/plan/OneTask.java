@@ -94,7 +94,8 @@ final class OneTask {
         Set<String> outerTables = new HashSet<>(localTables);
         outerTables.removeAll(definedTables(query));
         Set<String> aliases = new HashSet<>(query.findValuesAsText("alias"));
-        return Trees.contains(query, node -> walk.storedTable(node).isPresent() || (!repeats && OrderUse.needsPlanner(node)))
+        return Trees.contains(
+                        query, node -> walk.storedTable(node).isPresent() || (!repeats && OrderUse.needsPlanner(node)))
                 && query.findValuesAsText("table_name").stream().noneMatch(outerTables::contains)
                 && query.findValues("column_names").stream()
                         .allMatch(path -> path.size() == 1

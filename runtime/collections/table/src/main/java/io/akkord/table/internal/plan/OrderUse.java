@@ -85,7 +85,9 @@ record OrderUse(Dialect dialect, boolean isTotal) {
         if (FILTERING_JOINS.contains(type)) {
             return isLeft;
         }
-        return (isLeft && type.equals("LEFT") && join.at("/left/table_name").asText().startsWith(CORRELATED))
+        return (isLeft
+                        && type.equals("LEFT")
+                        && join.at("/left/table_name").asText().startsWith(CORRELATED))
                 || ((type.equals("INNER") || type.equalsIgnoreCase(side))
                         && isOneRow(join.path(isLeft ? "right" : "left")));
     }
@@ -108,7 +110,8 @@ record OrderUse(Dialect dialect, boolean isTotal) {
     }
 
     static boolean unnests(JsonNode select) {
-        return Trees.contains(select.path("select_list"), node -> Trees.function(node).equals("unnest"));
+        return Trees.contains(
+                select.path("select_list"), node -> Trees.function(node).equals("unnest"));
     }
 
     /** Whether the engine alone would lose the order of the rows, or their random values, at a node. */
@@ -116,19 +119,21 @@ record OrderUse(Dialect dialect, boolean isTotal) {
         return Trees.is(node, "WINDOW") || Draws.isDraw(node);
     }
 
-
     /** For an entry of WITH, wherever a query or a table reads it. */
     boolean ofCommonTable(String name, JsonNode node, boolean isSeen) {
         boolean isSeenByEntry = Trees.elements(node.at("/cte_map/map"))
                 .filter(entry -> Trees.contains(entry, table -> isTable(table, name)))
                 .anyMatch(entry -> ofCommonTable(
-                        name, entry.at("/value/query_node"), ofCommonTable(entry.path("key").asText(), node, isSeen)));
+                        name,
+                        entry.at("/value/query_node"),
+                        ofCommonTable(entry.path("key").asText(), node, isSeen)));
         return isSeenByEntry
                 || switch (Trees.type(node)) {
                     case "SELECT_NODE" -> ofCommonTable(name, node.path("from_table"), ofInput(node, isSeen));
                     case "SET_OPERATION_NODE" ->
                         Trees.elements(node.path("children"))
-                                .anyMatch(side -> ofCommonTable(name, side, Modifiers.readOrder(node, isSeen) && QueryWalk.isUnionAll(node)));
+                                .anyMatch(side -> ofCommonTable(
+                                        name, side, Modifiers.readOrder(node, isSeen) && QueryWalk.isUnionAll(node)));
                     case "JOIN" ->
                         Stream.of("left", "right")
                                 .anyMatch(side -> ofCommonTable(name, node.path(side), ofSide(node, side, isSeen)));

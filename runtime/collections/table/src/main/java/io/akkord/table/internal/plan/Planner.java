@@ -66,8 +66,8 @@ public final class Planner {
 
     private List<Definition> definitions;
     private final Request request;
- private final Draws draws;
- private final Operands operands;
+    private final Draws draws;
+    private final Operands operands;
     private final Workspace workspace;
     private final Dialect dialect;
     private final Stages stages;
@@ -86,8 +86,8 @@ public final class Planner {
         this.workspace = workspace;
         this.scans = new Scans(request.bindings().stream().noneMatch(TimeZoneBinding.class::isInstance));
         this.request = request;
- this.dialect = new Dialect(workspace);
- this.draws = new Draws(dialect);
+        this.dialect = new Dialect(workspace);
+        this.draws = new Draws(dialect);
         this.operands = new Operands(dialect, request.bindings());
         this.stages = new Stages(dialect, request.partitionBytes(), measurements);
     }
@@ -241,10 +241,10 @@ public final class Planner {
         Optional<Layout> layout = each.layout();
         List<Column> made = workspace.describe(Sql.with(List.of(Sql.inline("input", Sql.empty(given))), each.sql()));
         StoredTable result = distribute(
- input,
- given,
- request.ordersAllRows() || request.seeds().keySet().stream().anyMatch(drawing -> drawing > index),
- rows -> stages.store(
+                input,
+                given,
+                request.ordersAllRows() || request.seeds().keySet().stream().anyMatch(drawing -> drawing > index),
+                rows -> stages.store(
                         layout.isPresent()
                                 ? layout.get().apply(rows, given, stages)
                                 : new Verbatim(stages.fields())
@@ -255,14 +255,23 @@ public final class Planner {
     }
 
     /** @param end makes a stage of the last fragment */
-    private StoredTable distribute(Text text, List<Column> columns, boolean isTotal, Function<Fragment, StoredTable> end) {
+    private StoredTable distribute(
+            Text text, List<Column> columns, boolean isTotal, Function<Fragment, StoredTable> end) {
         int before = stages.all().size();
         try {
             JsonNode plan = enginePlan(text);
             textOrder.check(plan, text.tables().values().stream());
             Fallbacks fallbacks = new Fallbacks(plan, dialect);
-            StoredTable result =
-                    end.apply(new QueryWalk(dialect, stages, standIns, scans, fallbacks, draws, new OrderUse(dialect, isTotal), Map.of()).inOrder(plan));
+            StoredTable result = end.apply(new QueryWalk(
+                            dialect,
+                            stages,
+                            standIns,
+                            scans,
+                            fallbacks,
+                            draws,
+                            new OrderUse(dialect, isTotal),
+                            Map.of())
+                    .inOrder(plan));
             remarks.addAll(fallbacks.remarks());
             return result;
         } catch (NotDistributable cause) {
@@ -308,8 +317,6 @@ public final class Planner {
         }
         return new Text(result, Sql.with(List.copyOf(selects), all(result)), tables);
     }
-
-
 
     private static String all(int definition) {
         return "FROM " + Sql.name(StandIns.name(definition));

@@ -1,15 +1,15 @@
 package io.akkord.table.internal.plan;
 
-import io.akkord.table.internal.plan.syntax.Expression;
-import io.akkord.table.internal.plan.syntax.Scope;
-import io.akkord.table.internal.plan.exchange.Ordered;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.plan.exchange.Fragment;
+import io.akkord.table.internal.plan.exchange.Ordered;
 import io.akkord.table.internal.plan.exchange.SetOperations;
 import io.akkord.table.internal.plan.exchange.Stages;
 import io.akkord.table.internal.plan.exchange.StoredTable;
 import io.akkord.table.internal.plan.syntax.Dialect;
+import io.akkord.table.internal.plan.syntax.Expression;
 import io.akkord.table.internal.plan.syntax.NotDistributable;
+import io.akkord.table.internal.plan.syntax.Scope;
 import io.akkord.table.internal.plan.syntax.Trees;
 import java.util.HashMap;
 import java.util.List;
@@ -24,9 +24,9 @@ record QueryWalk(
         StandIns standIns,
         Scans scans,
         Fallbacks fallbacks,
- Draws draws,
- OrderUse orderUse,
- Map<String, CommonTable> commonTables) {
+        Draws draws,
+        OrderUse orderUse,
+        Map<String, CommonTable> commonTables) {
     /** An entry of a WITH clause that has been planned. */
     record CommonTable(StoredTable rows, List<String> columns, boolean isInOrder, int source) {}
 
@@ -62,7 +62,6 @@ record QueryWalk(
     QueryWalk using(OrderUse other) {
         return new QueryWalk(dialect, stages, standIns, scans, fallbacks, draws, other, commonTables);
     }
-
 
     private Optional<CommonTable> commonTable(JsonNode node) {
         return Optional.ofNullable(commonTables.get(node.path("table_name").asText()));
@@ -100,13 +99,17 @@ record QueryWalk(
         more.put(
                 name,
                 new CommonTable(
-                        stages.store(table.rows()), texts(entry.at("/value/aliases")), table.hasOrder(), table.source()));
+                        stages.store(table.rows()),
+                        texts(entry.at("/value/aliases")),
+                        table.hasOrder(),
+                        table.source()));
         return new QueryWalk(dialect, stages, standIns, scans, fallbacks, draws, orderUse, more);
     }
 
     private Ordered setOperation(JsonNode query, boolean needsOrder) {
         NotDistributable.when(
-                Trees.elements(query.path("modifiers")).anyMatch(clause -> !Trees.type(clause).equals("LIMIT_MODIFIER")),
+                Trees.elements(query.path("modifiers"))
+                        .anyMatch(clause -> !Trees.type(clause).equals("LIMIT_MODIFIER")),
                 "a set operation with clauses of its own");
         Ordered rows = combined(query, Modifiers.readOrder(query, needsOrder));
         return new Modifiers(query, new Scope(dialect), stages, orderUse.isTotal())

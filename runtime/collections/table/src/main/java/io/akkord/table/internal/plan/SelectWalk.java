@@ -1,15 +1,13 @@
 package io.akkord.table.internal.plan;
 
-import io.akkord.table.internal.plan.syntax.Expression;
-import java.util.LinkedHashMap;
-import java.util.Comparator;
-import io.akkord.table.internal.plan.exchange.Ordered;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.plan.exchange.Aggregate;
 import io.akkord.table.internal.plan.exchange.Aggregations;
 import io.akkord.table.internal.plan.exchange.Fields;
 import io.akkord.table.internal.plan.exchange.Fragment;
 import io.akkord.table.internal.plan.exchange.Grouping;
+import io.akkord.table.internal.plan.exchange.Ordered;
+import io.akkord.table.internal.plan.syntax.Expression;
 import io.akkord.table.internal.plan.syntax.Field;
 import io.akkord.table.internal.plan.syntax.NotDistributable;
 import io.akkord.table.internal.plan.syntax.Scope;
@@ -18,11 +16,12 @@ import io.akkord.table.internal.rewrite.Sample;
 import io.akkord.table.internal.rewrite.WindowCall;
 import io.akkord.table.internal.rewrite.Windows;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Goes through the clauses of one SELECT, in the order in which SQL means them. */
 final class SelectWalk {
@@ -70,7 +69,8 @@ final class SelectWalk {
 
     /** The calls of {@code random()} that have no field yet. */
     private Set<JsonNode> drawsIn(Iterable<JsonNode> trees) {
-        return Trees.find(trees, node -> Draws.isDraw(node) && scope.lookUp(node).isEmpty());
+        return Trees.find(
+                trees, node -> Draws.isDraw(node) && scope.lookUp(node).isEmpty());
     }
 
     private Ordered drawn(Ordered input, Iterable<JsonNode> trees) {
@@ -91,7 +91,10 @@ final class SelectWalk {
 
     private void pushDown(Scans.Use use, boolean combinesRows, Modifiers modifiers) {
         use.where(select.path("where_clause"), query.dialect(), scope);
-        if (combinesRows || Trees.contains(select.path("where_clause"), Draws::isDraw) || select.hasNonNull("having") || select.hasNonNull("qualify")) {
+        if (combinesRows
+                || Trees.contains(select.path("where_clause"), Draws::isDraw)
+                || select.hasNonNull("having")
+                || select.hasNonNull("qualify")) {
             return;
         }
         if (!Trees.find(upper, node -> Trees.function(node).equals("unnest")).isEmpty()) {

@@ -39,8 +39,7 @@ final class StandIns {
         if (!Trees.function(call).equals(FUNCTION)) {
             return Optional.empty();
         }
-        Optional<StoredTable> table =
-                nameIn(call).map(tables::get);
+        Optional<StoredTable> table = nameIn(call).map(tables::get);
         NotDistributable.when(table.isEmpty(), FUNCTION);
         return table;
     }

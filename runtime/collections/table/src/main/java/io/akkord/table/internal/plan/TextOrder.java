@@ -80,7 +80,7 @@ final class TextOrder {
         for (int i = 0; i < columns.size(); i++) {
             int place = i;
             DriftedTypes.numbersAsText(columns.get(i).name(), table.facts().guesses())
-.filter(_ -> columns.get(place).type().contains("VARCHAR"))
+                    .filter(_ -> columns.get(place).type().contains("VARCHAR"))
                     .ifPresent(why -> mixed.put(place, why));
         }
         return mixed;

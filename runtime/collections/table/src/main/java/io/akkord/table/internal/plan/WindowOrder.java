@@ -70,14 +70,14 @@ public final class WindowOrder {
                 .isPresent();
     }
 
-
     /** Returns a call with further sort keys if it is positional. */
     static JsonNode breakingTies(JsonNode window, List<SortKey> keys, Scope scope) {
         if (keys.isEmpty() || !isPositional(window)) {
             return window;
         }
         ObjectNode copy = window.deepCopy();
-        if (hasWholeFrame(window) && CHOOSING.contains(window.path("function_name").asText())) {
+        if (hasWholeFrame(window)
+                && CHOOSING.contains(window.path("function_name").asText())) {
             copy.put("start", "UNBOUNDED_PRECEDING").put("end", "UNBOUNDED_FOLLOWING");
         }
         ArrayNode orders = copy.withArrayProperty("orders");
@@ -86,7 +86,9 @@ public final class WindowOrder {
             JsonNode column = Trees.column(field.name());
             scope.define(column, field);
             if (Trees.elements(window.path("orders"))
-                    .noneMatch(own -> scope.lookUp(own.path("expression")).filter(field::equals).isPresent())) {
+                    .noneMatch(own -> scope.lookUp(own.path("expression"))
+                            .filter(field::equals)
+                            .isPresent())) {
                 orders.addObject()
                         .put("type", key.isDescending() ? "DESCENDING" : "ASCENDING")
                         .put("null_order", key.hasNullsFirst() ? "NULLS FIRST" : "NULLS LAST")

@@ -165,7 +165,7 @@ final class Definitions {
         List<Definition.Alias> tables = new ArrayList<>();
         new TreeMap<>(select.tables()).forEach((name, table) -> tables.add(new Definition.Alias(name, placeOf(table))));
         Seed.of(select).ifPresent(seed -> seeds.put(all.size(), seed));
- return new Definition.Select(select.sql(), List.copyOf(tables));
+        return new Definition.Select(select.sql(), List.copyOf(tables));
     }
 
     private int add(Definition definition) {

@@ -81,8 +81,8 @@ public final class Derivation {
                 inputs[i] = renewed(derivation.inputs.get(i), done);
             }
             Shaped present = derivation.step.apply(List.of(inputs));
- Seed.passOn(select, present.relation());
- return present;
+            Seed.passOn(select, present.relation());
+            return present;
         }
         Map<String, Relation> tables = new HashMap<>(select.tables());
         tables.replaceAll((name, input) -> renewed(input, done).relation());

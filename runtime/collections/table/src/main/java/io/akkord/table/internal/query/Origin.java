@@ -1,14 +1,14 @@
 package io.akkord.table.internal.query;
 
-import java.nio.file.NoSuchFileException;
-import java.io.IOException;
-import io.akkord.storage.Storage;
-import io.akkord.api.internal.Recorded;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.Redaction;
+import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.table.schema.TableException;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -27,8 +27,8 @@ public record Runner(
         SqlContext context,
         Optional<String> name,
         boolean rerunsIfChanged,
- boolean ordersAllRows,
- Optional<Observer> observer) {
+        boolean ordersAllRows,
+        Optional<Observer> observer) {
     /** Leaves room for the steps. */
     public static final int LONGEST_NAME = 80;
 
@@ -41,7 +41,6 @@ public record Runner(
         default String noted(String name, String text) {
             return text;
         }
-
 
         /**
          * @param recorded gives the plan that is stored under the runner's name
@@ -71,29 +70,78 @@ public record Runner(
 
     private Runner with(Optional<String> graph, boolean reruns, Optional<Observer> other) {
         return new Runner(
-                session, partitionBytes, resultBytes, notices, rejects, labels, context, graph, reruns, ordersAllRows, other);
+                session,
+                partitionBytes,
+                resultBytes,
+                notices,
+                rejects,
+                labels,
+                context,
+                graph,
+                reruns,
+                ordersAllRows,
+                other);
     }
 
     public Runner sized(long partition, long result) {
         return new Runner(
-                session, partition, result, notices, rejects, labels, context, name, rerunsIfChanged, ordersAllRows, observer);
+                session,
+                partition,
+                result,
+                notices,
+                rejects,
+                labels,
+                context,
+                name,
+                rerunsIfChanged,
+                ordersAllRows,
+                observer);
     }
 
     public Runner telling(Notices other) {
         return new Runner(
-                session, partitionBytes, resultBytes, other, rejects, labels, context, name, rerunsIfChanged, ordersAllRows, observer);
+                session,
+                partitionBytes,
+                resultBytes,
+                other,
+                rejects,
+                labels,
+                context,
+                name,
+                rerunsIfChanged,
+                ordersAllRows,
+                observer);
     }
 
     public Runner in(SqlContext other) {
         return new Runner(
-                session, partitionBytes, resultBytes, notices, rejects, labels, other, name, rerunsIfChanged, ordersAllRows, observer);
+                session,
+                partitionBytes,
+                resultBytes,
+                notices,
+                rejects,
+                labels,
+                other,
+                name,
+                rerunsIfChanged,
+                ordersAllRows,
+                observer);
     }
 
     public Runner orderingAllRows() {
         return new Runner(
-                session, partitionBytes, resultBytes, notices, rejects, labels, context, name, rerunsIfChanged, true, observer);
+                session,
+                partitionBytes,
+                resultBytes,
+                notices,
+                rejects,
+                labels,
+                context,
+                name,
+                rerunsIfChanged,
+                true,
+                observer);
     }
-
 
     /** For a statement, whose graphs are labelled apart from those of others. */
     public Runner forStatement() {
@@ -106,7 +154,8 @@ public record Runner(
                 new QueryLabels(),
                 context,
                 name,
-                rerunsIfChanged, ordersAllRows,
+                rerunsIfChanged,
+                ordersAllRows,
                 observer);
     }
 
@@ -142,7 +191,8 @@ public record Runner(
         }
         return reported(
                 labels.planning(relation),
-                () -> Query.plan(session, definitions, partitionBytes, step("plan").starting(), adapts));
+                () -> Query.plan(
+                        session, definitions, partitionBytes, step("plan").starting(), adapts));
     }
 
     /** Returns the name for a graph that is about to be submitted. */

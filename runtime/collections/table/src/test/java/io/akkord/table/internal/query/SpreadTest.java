@@ -106,7 +106,8 @@ class SpreadTest {
                     .isNotEmpty()
                     .allMatch(stage -> stage.contains("kept durably"));
         }
-        assertThat(stages(plan("select k, row_number() over () r from (select distinct k, s from sales)").explain()))
+        assertThat(stages(plan("select k, row_number() over () r from (select distinct k, s from sales)")
+                        .explain()))
                 .filteredOn(stage -> stage.contains("row_number()"))
                 .isNotEmpty()
                 .allMatch(stage -> stage.contains("kept durably"));

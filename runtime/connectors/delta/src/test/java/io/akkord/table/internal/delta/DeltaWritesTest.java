@@ -325,11 +325,7 @@ class DeltaWritesTest extends WithDeltaTable {
 
     @Test
     void aNamedJobCommitsOnceAndIsPlannedAnewAfterAFailure() throws IOException {
-        TableWriter job = tables
-                .csv(url() + "/in/*.csv")
-                .named("load")
-                .write()
-                .merge("id");
+        TableWriter job = tables.csv(url() + "/in/*.csv").named("load").write().merge("id");
         String table = url() + "/table";
         writing("SELECT 1 AS id, 0 AS amount").delta(table);
         assertThatThrownBy(() -> job.delta(table)).isInstanceOf(TableException.class);
@@ -337,11 +333,10 @@ class DeltaWritesTest extends WithDeltaTable {
 
         DeltaCommit commit = job.delta(table);
         writing("SELECT 1 AS id, 11 AS amount").merge("id").delta(table);
-        
 
         assertThat(job.delta(table)).isEqualTo(commit);
         assertThat(rows(table)).containsExactly("[1, 11]");
-        
+
         Storage.unguarded().delete(table);
         assertThatThrownBy(() -> job.delta(table)).hasMessageContaining("was changed or deleted");
     }

@@ -1,11 +1,5 @@
 package io.akkord.samples.tables;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.Future;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static io.akkord.samples.clicks.TestDatabase.MARIADB;
 import static io.akkord.samples.clicks.TestDatabase.POSTGRESQL;
 import static io.akkord.table.Exprs.expr;
@@ -19,10 +13,16 @@ import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The database's own answer to a query is the oracle for the same query over its rows. */
 @Timeout(300)
@@ -71,8 +71,10 @@ class DatabaseTypesTest {
     @ParameterizedTest
     @EnumSource
     void rowsThatMoveBetweenTheRangesOfASplitQueryAreReadOnce(TestDatabase database) throws Exception {
-        database.execute("CREATE TABLE moving (id int, place int); INSERT INTO moving VALUES (1, 1), (2, 2), (3, 3), (4, 9)");
-        Table moving = tables.jdbc(database.url(), "SELECT * FROM moving", database.login().withSplitBy("place", 8));
+        database.execute(
+                "CREATE TABLE moving (id int, place int); INSERT INTO moving VALUES (1, 1), (2, 2), (3, 3), (4, 9)");
+        Table moving = tables.jdbc(
+                database.url(), "SELECT * FROM moving", database.login().withSplitBy("place", 8));
         AtomicBoolean isRead = new AtomicBoolean();
         try (ExecutorService writer = Executors.newSingleThreadExecutor()) {
             Future<?> moves = writer.submit(() -> {
@@ -91,7 +93,6 @@ class DatabaseTypesTest {
             moves.get();
         }
     }
-
 
     @Test
     void keysOfPostgresJoinTheirCounterparts() throws Exception {

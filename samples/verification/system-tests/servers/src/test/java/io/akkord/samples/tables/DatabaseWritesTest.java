@@ -255,7 +255,8 @@ class DatabaseWritesTest {
         assertThat(warnings).isEmpty();
 
         database.execute("DROP TABLE nightly");
-        assertThatThrownBy(() -> write(job, database, "nightly")).hasMessageContainingAll("nightly", "was changed or deleted");
+        assertThatThrownBy(() -> write(job, database, "nightly"))
+                .hasMessageContainingAll("nightly", "was changed or deleted");
     }
 
     @ParameterizedTest

@@ -117,7 +117,8 @@ public record Ordered(Fragment rows, List<Key> keys, boolean tiesAsStored, int s
         Fragment numbered = withKeys()
                 .extend(Map.of(
                         position,
-                        Expression.text(isDivided ? "(" + Summaries.TASK.sql() + " << 40) + " + ROW_NUMBER : ROW_NUMBER)));
+                        Expression.text(
+                                isDivided ? "(" + Summaries.TASK.sql() + " << 40) + " + ROW_NUMBER : ROW_NUMBER)));
         Key key = new Key(ascending(position), isDivided ? Kind.POSITION : Kind.OTHER, source);
         return new Ordered(
                 isDivided || rows.determinism() != Determinism.SAME_ORDER

@@ -177,11 +177,11 @@ public final class Stages {
     /** Whether the rows that have a field are still in the partitions in which it was computed. */
     boolean hasStayed(Field field, List<Input> read) {
         return read.stream()
-                .filter(input -> input.picks().stream().anyMatch(pick -> pick.name().equals(field.name())))
+                .filter(input ->
+                        input.picks().stream().anyMatch(pick -> pick.name().equals(field.name())))
                 .allMatch(input -> input.share() == Input.Share.PARTITION
                         && hasStayed(field, all.get(input.origin().index()).inputs()));
     }
-
 
     /** Rows with equal keys in one task each; without keys, all in one. */
     public Fragment colocate(Fragment fragment, List<Expression> keys) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ColumnGuess {
     private static final int LOOKED_AT = 32;
     private static final int SPACING = 13;
- private static final int DOUBLE_DIGITS = 17;
+    private static final int DOUBLE_DIGITS = 17;
     /** A notation is ruled out if it fails so many times as often as the best one. */
     private static final int CLEAR_RATIO = 3;
 
@@ -42,7 +42,7 @@ public final class ColumnGuess {
     private final ValueCounter counter = new ValueCounter();
     private final DigitGroups groups = new DigitGroups();
     private final NumbersInText asText = new NumbersInText();
- private final boolean isGiven;
+    private final boolean isGiven;
     private boolean isNumeric;
     private long values;
     private int likeValues;
@@ -61,9 +61,9 @@ public final class ColumnGuess {
     /** @param place names the file and the row */
     public void add(byte[] text, int from, int to, Supplier<String> place) {
         counter.add(text, from, to);
- if (!isGiven && (values < LOOKED_AT || values % SPACING == 0)) {
- asText.add(Cells.text(text, from, to));
- }
+        if (!isGiven && (values < LOOKED_AT || values % SPACING == 0)) {
+            asText.add(Cells.text(text, from, to));
+        }
         if (values++ < LOOKED_AT && Cells.resemblesValue(Cells.text(text, from, to))) {
             likeValues++;
         }
@@ -190,7 +190,6 @@ public final class ColumnGuess {
     boolean misleadsAsText() {
         return asText.misleads();
     }
-
 
     /** Short numbers that differ only in their digits, leading zeros aside, fit the same formats. */
     private boolean hasKnownShape(byte[] text, int from, int to) {

@@ -1,7 +1,7 @@
 package io.akkord.table.internal.source.cell;
 
-import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.source.file.ColumnNames;
+import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.schema.TableException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,8 +43,10 @@ public final class FormatChoice {
     public CellFormat choose(String name, ColumnGuess column) {
         String shown = "column " + ColumnNames.quoted(name);
         if (hasFalseGroups(column.formats().getFirst(), column)) {
-            guesses.add(shown + " is text, because the marks in " + column.notNeutral()
-                    + " hardly separate thousands here" + (column.groups().areAddresses() ? "" : DriftedTypes.NUMBERS_AS_TEXT) + "; to override, set types");
+            guesses.add(
+                    shown + " is text, because the marks in " + column.notNeutral() + " hardly separate thousands here"
+                            + (column.groups().areAddresses() ? "" : DriftedTypes.NUMBERS_AS_TEXT)
+                            + "; to override, set types");
             return CellFormat.TEXT;
         }
         CellFormat chosen = chooseNotation(name, column);
@@ -104,7 +106,8 @@ public final class FormatChoice {
         CellFormat first = column.formats().getFirst();
         String shown = "column " + ColumnNames.quoted(name);
         column.spoiler()
-                .ifPresent(value -> guesses.add(shown + " is text because of " + value + (column.misleadsAsText() ? DriftedTypes.NUMBERS_AS_TEXT : "") + "; to override, set types"));
+                .ifPresent(value -> guesses.add(shown + " is text because of " + value
+                        + (column.misleadsAsText() ? DriftedTypes.NUMBERS_AS_TEXT : "") + "; to override, set types"));
         if (column.isUnknown()) {
             unknown.add(name);
         }

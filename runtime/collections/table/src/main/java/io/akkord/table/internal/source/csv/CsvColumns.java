@@ -108,9 +108,10 @@ final class CsvColumns {
                 isPointUsual);
         List<CellFormat> formats = new ArrayList<>();
         List<Sampled> typed = new ArrayList<>();
-        
+
         for (Sampled column : columns.values()) {
-            CellFormat format = column.isText() ? CellFormat.TEXT : choice.choose(inTable.get(formats.size()), column.guess);
+            CellFormat format =
+                    column.isText() ? CellFormat.TEXT : choice.choose(inTable.get(formats.size()), column.guess);
             formats.add(column.isEmpty() ? CellFormat.UNSAMPLED : format);
             if (format.type().kind() != CellType.Kind.TEXT) {
                 typed.add(column);

@@ -28,7 +28,13 @@ public record CsvFormat(
         CsvSettings settings, List<CellFormat> formats, Optional<StoredFile> model, Optional<List<String>> namesInFiles)
         implements RowFormat {
     private record Target(
-            int cell, String name, CellFormat format, CellReader reader, ColumnBuffer buffer, boolean isNeverNull, boolean keepsSpaces) {
+            int cell,
+            String name,
+            CellFormat format,
+            CellReader reader,
+            ColumnBuffer buffer,
+            boolean isNeverNull,
+            boolean keepsSpaces) {
         void read(DataRows rows) {
             CsvScanner row = rows.scanner();
             if (keepsSpaces && row.hasTrimmed() && rows.isPaddedText(cell)) {
@@ -129,7 +135,7 @@ public record CsvFormat(
                         reader,
                         settings.skipsBadRows() ? out.checkedColumn(i) : needed.orElseThrow(),
                         settings.notNull().stream().anyMatch(name::equalsIgnoreCase),
- settings.keepsSpacesOfText() && written.type().equals(CellType.VARCHAR)));
+                        settings.keepsSpacesOfText() && written.type().equals(CellType.VARCHAR)));
             }
         }
         return targets.toArray(Target[]::new);

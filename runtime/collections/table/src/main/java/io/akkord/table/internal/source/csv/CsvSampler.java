@@ -100,8 +100,8 @@ final class CsvSampler implements Sampler {
         List<String> lines = new ArrayList<>();
         guesses.forEach((option, guess) -> lines.add(guess + "; to override, set " + option));
         List<String> inTable = options.inTable(names);
- List<CellFormat> formats = columns.formats(inTable, settings.dialect().separator() != ';', lines);
-        
+        List<CellFormat> formats = columns.formats(inTable, settings.dialect().separator() != ';', lines);
+
         return new Guess(
                 new CsvFormat(
                         settings,

@@ -41,7 +41,7 @@ final class CsvScanner implements Closeable {
     private long row;
     private int cells;
     private int[] bounds = new int[32];
- private int[] paddedStarts = new int[17];
+    private int[] paddedStarts = new int[17];
     private int rowStart;
     private int rowEnd;
     private String escapedText = "";
@@ -152,7 +152,6 @@ final class CsvScanner implements Closeable {
         return cell + 1 == cells ? rowEnd : paddedStarts[cell + 1] - Math.max(1, longDelimiter.length);
     }
 
-
     String text(int cell) {
         return Cells.text(buffer, start(cell), end(cell));
     }
@@ -179,8 +178,8 @@ final class CsvScanner implements Closeable {
             return scanWithLongDelimiter();
         }
         while (true) {
- paddedStarts[cells] = at;
- at = afterPadding(at);
+            paddedStarts[cells] = at;
+            at = afterPadding(at);
             at = buffer[at] == dialect.quote() ? scanQuoted(at + 1) : scanPlain(at);
             if (buffer[at] != dialect.separator()) {
                 return at;
@@ -192,7 +191,7 @@ final class CsvScanner implements Closeable {
     private int scanWithLongDelimiter() {
         for (int at = position; ; at += longDelimiter.length) {
             paddedStarts[cells] = at;
- int start = afterPadding(at);
+            int start = afterPadding(at);
             if (buffer[start] == dialect.quote()) {
                 at = scanQuoted(start + 1);
             } else {
@@ -303,9 +302,9 @@ final class CsvScanner implements Closeable {
                 throw new BadRow(BadRow.Kind.TOO_MANY_COLUMNS, row + 1, "it has " + ColumnNames.TOO_MANY);
             }
             bounds = Arrays.copyOf(bounds, 2 * Math.min(2 * cells, ColumnNames.LIMIT));
- paddedStarts = Arrays.copyOf(paddedStarts, bounds.length / 2 + 1);
- }
- bounds[2 * cells] = start;
+            paddedStarts = Arrays.copyOf(paddedStarts, bounds.length / 2 + 1);
+        }
+        bounds[2 * cells] = start;
         bounds[2 * cells + 1] = end;
         cells++;
     }

@@ -27,10 +27,10 @@ public record CsvSettings(
         boolean skipsBadRows,
         boolean trustsQuotes,
         List<String> notNull,
- boolean hasTitles,
- boolean keepsSpacesOfText,
- boolean keepsRowsOfNulls) {
- public static CsvSettings of(GivenOptions options, int maxRowBytes) {
+        boolean hasTitles,
+        boolean keepsSpacesOfText,
+        boolean keepsRowsOfNulls) {
+    public static CsvSettings of(GivenOptions options, int maxRowBytes) {
         return new CsvSettings(
                 Dialect.of(options, maxRowBytes),
                 options.flag("header"),
@@ -44,9 +44,9 @@ public record CsvSettings(
                 SkipSettings.of(options).isPresent(),
                 options.flag("strict_mode").orElse(false),
                 options.list("force_not_null"),
- false,
- options.flag("trim").isEmpty(),
- options.flag("keep_empty_rows").isEmpty());
+                false,
+                options.flag("trim").isEmpty(),
+                options.flag("keep_empty_rows").isEmpty());
     }
 
     /** With what holds for all files if it holds for the first. */
@@ -74,6 +74,10 @@ public record CsvSettings(
                 nullPadding,
                 keepsEmptyRows,
                 skipsBadRows,
-                trustsQuotes, notNull, hasTitles, keepsSpacesOfText, keepsRowsOfNulls);
+                trustsQuotes,
+                notNull,
+                hasTitles,
+                keepsSpacesOfText,
+                keepsRowsOfNulls);
     }
 }

@@ -150,7 +150,6 @@ final class DataRows implements Closeable {
                 && (scanner.start(cell) == scanner.end(cell) || !isNull(cell));
     }
 
-
     /** Whether a cell is null unless it is text. */
     boolean isMissing(int cell) {
         return scanner.start(cell) == scanner.end(cell)

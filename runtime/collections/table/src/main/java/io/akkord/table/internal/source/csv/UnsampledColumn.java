@@ -2,7 +2,6 @@ package io.akkord.table.internal.source.csv;
 
 import io.akkord.table.internal.source.cell.CellFormat;
 import io.akkord.table.internal.source.cell.CellReader;
-import io.akkord.table.internal.source.cell.Cells;
 import io.akkord.table.internal.source.cell.ColumnGuess;
 import io.akkord.table.internal.source.cell.Typing;
 import io.akkord.table.internal.source.staging.ColumnBuffer;

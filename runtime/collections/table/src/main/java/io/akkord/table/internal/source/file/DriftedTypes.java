@@ -22,7 +22,7 @@ public final class DriftedTypes {
     public static final SqlType NO_TYPE = SqlType.scalar("\"NULL\"");
 
     /** Ends the guess about a column whose order would mislead. */
- public static final String NUMBERS_AS_TEXT = ", so its numbers are read as text";
+    public static final String NUMBERS_AS_TEXT = ", so its numbers are read as text";
 
     /** A column, and the first file in which it has this type. */
     public record Typed(String name, SqlType type, StoredFile file) {}
@@ -60,7 +60,6 @@ public final class DriftedTypes {
     public static boolean mayAllowForNumbersAsText() {
         return Recorded.patched("numbers in the text of tables");
     }
-
 
     /** Replaces each {@link #NO_TYPE} in a type by what another type has in its place. */
     public static SqlType filled(SqlType open, SqlType other) {

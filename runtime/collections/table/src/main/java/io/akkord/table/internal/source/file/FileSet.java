@@ -16,7 +16,12 @@ import java.util.List;
  * @param patterns absolute
  * @param refusesHiddenData whether a hidden file that looks like data is an error, and not only a guess
  */
-public record FileSet(List<String> patterns, boolean unionByName, boolean hivePartitioning, boolean filename, boolean refusesHiddenData) {
+public record FileSet(
+        List<String> patterns,
+        boolean unionByName,
+        boolean hivePartitioning,
+        boolean filename,
+        boolean refusesHiddenData) {
     /** Relative paths become absolute here. */
     public static FileSet of(List<String> patterns, GivenOptions options) {
         if (patterns.isEmpty()) {
@@ -30,7 +35,7 @@ public record FileSet(List<String> patterns, boolean unionByName, boolean hivePa
                 options.flag("union_by_name").orElse(false),
                 options.flag(PathOptions.PARTITIONING).orElse(true),
                 paths.filename().isPresent(),
- true);
+                true);
     }
 
     /** At least one. */

@@ -1,8 +1,7 @@
 package io.akkord.table.internal.source.jdbc;
 
-import io.akkord.database.Dialect;
-import java.sql.Savepoint;
 import io.akkord.api.Operation2;
+import io.akkord.database.Dialect;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.engine.Rows;
 import io.akkord.table.internal.engine.Workspace;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +37,8 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
     private static final String DATA_EXCEPTION = "22";
 
     static JdbcScan ofAll(Database database, List<Column> columns) {
-        return new JdbcScan(database, columns, IntStream.range(0, columns.size()).boxed().toList(), Selection.ALL);
+        return new JdbcScan(
+                database, columns, IntStream.range(0, columns.size()).boxed().toList(), Selection.ALL);
     }
 
     @Override
@@ -55,7 +56,6 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
             return Rows.of(workspace, read(connection, query, workspace), columns);
         }
     }
-
 
     private String read(Connection connection, String query, Workspace workspace) throws SQLException, IOException {
         try (Statement statement = connection.createStatement()) {
@@ -87,8 +87,8 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
                         throw e;
                     }
                     if (before.isPresent()) {
- connection.rollback(before.get());
- }
+                        connection.rollback(before.get());
+                    }
                 }
             }
             return stage(

@@ -1,14 +1,13 @@
 package io.akkord.table.internal.source.jdbc;
 
-import io.akkord.api.internal.Recorded;
 import io.akkord.api.Parts;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.table.format.JdbcOptions;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.operand.DatabaseTexts;
 import io.akkord.table.internal.query.Relation;
-import io.akkord.table.internal.scan.Selection;
 import io.akkord.table.internal.source.GivenOptions;
 import io.akkord.table.internal.source.TableFacts;
 import io.akkord.table.schema.Column;
@@ -27,7 +26,7 @@ import java.util.stream.IntStream;
  */
 public record JdbcSource(Database database, String query, Split split) {
     private static final String PUSHDOWN = "pushdown";
- private static final String SNAPSHOT = "snapshot";
+    private static final String SNAPSHOT = "snapshot";
 
     /** Counting may cost as much as reading; a table that is taken to be large is not sent to every task. */
     private static final long ASSUMED_ROWS_A_PARTITION = 1_000_000;
@@ -40,7 +39,7 @@ public record JdbcSource(Database database, String query, Split split) {
     public static Relation relation(Session session, String url, String query, JdbcOptions options) {
         JdbcSource source = GivenOptions.read(options.given(), given -> {
             given.flag(PUSHDOWN);
- given.flag(SNAPSHOT);
+            given.flag(SNAPSHOT);
             return new JdbcSource(
                     Database.of(url, given),
                     query.replaceFirst("[;\\s]+$", ""),
@@ -76,31 +75,37 @@ public record JdbcSource(Database database, String query, Split split) {
                         columns,
                         ASSUMED_ROWS_A_PARTITION * split.partitions(),
                         List.of(),
-                        true, List.of()),
- sharesSnapshot ? inOneSnapshot(JdbcScan.ofAll(database, columns), queries) : IntStream.range(0, split.partitions())
-                        .mapToObj(i -> Task.combine(
-                                        JdbcSource::readQuery,
-                                        Task.literal(database),
-                                        Task.literal(columns),
-                                        queries,
-                                        Task.literal(i))
-                                .impure())
-                        .toList());
+                        true,
+                        List.of()),
+                sharesSnapshot
+                        ? inOneSnapshot(JdbcScan.ofAll(database, columns), queries)
+                        : IntStream.range(0, split.partitions())
+                                .mapToObj(i -> Task.combine(
+                                                JdbcSource::readQuery,
+                                                Task.literal(database),
+                                                Task.literal(columns),
+                                                queries,
+                                                Task.literal(i))
+                                        .impure())
+                                .toList());
         return new Relation.Narrowable(whole, (selection, needed) -> {
             JdbcScan scan = new JdbcScan(database, columns, needed, selection);
- return sharesSnapshot ? inOneSnapshot(scan, queries) : IntStream.range(0, split.partitions())
-                    .mapToObj(i -> Task.combine(scan, queries, Task.literal(i)).impure())
-                    .toList();
+            return sharesSnapshot
+                    ? inOneSnapshot(scan, queries)
+                    : IntStream.range(0, split.partitions())
+                            .mapToObj(i ->
+                                    Task.combine(scan, queries, Task.literal(i)).impure())
+                            .toList();
         });
     }
 
     private List<Task<Partition>> inOneSnapshot(JdbcScan scan, Task<List<String>> queries) {
-        Task<Parts<Partition>> ranges = Task.combine(SnapshotScan::read, Task.literal(scan), queries).impure();
+        Task<Parts<Partition>> ranges =
+                Task.combine(SnapshotScan::read, Task.literal(scan), queries).impure();
         return IntStream.range(0, split.partitions())
                 .mapToObj(i -> Task.part(ranges, i))
                 .toList();
     }
-
 
     /** @param measures see {@link DeclaredTypes#of} */
     public static List<Column> describeColumns(JdbcSource source, boolean measures) throws IOException {

@@ -1,6 +1,5 @@
 package io.akkord.table.internal.source.json;
 
-import io.akkord.table.internal.source.file.DriftedTypes;
 import com.fasterxml.jackson.core.JsonParser;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.engine.Workspace;
@@ -10,6 +9,7 @@ import io.akkord.table.internal.source.cell.ColumnGuess;
 import io.akkord.table.internal.source.cell.FormatChoice;
 import io.akkord.table.internal.source.cell.Typing;
 import io.akkord.table.internal.source.file.ColumnNames;
+import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.source.text.BadRow;
 import io.akkord.table.internal.source.text.Sampler;
 import io.akkord.table.internal.source.text.SkipListener;
@@ -124,8 +124,10 @@ final class JsonSampler implements Sampler {
                 .toList();
         List<String> guesses = new ArrayList<>(choice.guesses());
         fields.forEach((name, field) -> field.mixedAt()
-                .ifPresent(place -> guesses.add("column " + ColumnNames.quoted(name)
-                        + " is text, as it has values of several kinds (" + place + ")" + (field.hasNumbersAsText() ? DriftedTypes.NUMBERS_AS_TEXT : "") + "; to override, set types")));
+                .ifPresent(place -> guesses.add(
+                        "column " + ColumnNames.quoted(name) + " is text, as it has values of several kinds (" + place
+                                + ")" + (field.hasNumbersAsText() ? DriftedTypes.NUMBERS_AS_TEXT : "")
+                                + "; to override, set types")));
         List<String> converted = namesOf(ShapeGuess::convertsStrings);
         if (!converted.isEmpty()) {
             guesses.add("the strings of " + ColumnNames.shown(converted)

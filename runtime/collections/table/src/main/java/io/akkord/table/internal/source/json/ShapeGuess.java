@@ -40,7 +40,7 @@ final class ShapeGuess {
     private Seen seen;
     private ColumnGuess scalars;
     private boolean isGiven;
- private boolean hasNumbers;
+    private boolean hasNumbers;
     private boolean hasOnlyNotFinite = true;
     private String mixedAt = "";
 
@@ -73,7 +73,7 @@ final class ShapeGuess {
                 scalars = context.typing.among(List.of());
             }
             hasOnlyNotFinite &= isNotFinite;
- hasNumbers |= parser.currentToken().isNumeric();
+            hasNumbers |= parser.currentToken().isNumeric();
             see(isNotFinite ? Seen.NUMBERS : kindOf(parser.currentToken()), place);
         }
         if (parser.currentToken().isScalarValue()) {
@@ -110,7 +110,6 @@ final class ShapeGuess {
     boolean hasNumbersAsText() {
         return seen == Seen.SCALARS && hasNumbers;
     }
-
 
     Shape shape(String name, FormatChoice choice) {
         List<Shape> shapes = parts.entrySet().stream()

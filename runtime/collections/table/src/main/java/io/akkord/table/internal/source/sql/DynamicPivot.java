@@ -1,9 +1,9 @@
 package io.akkord.table.internal.source.sql;
 
-import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.engine.Workspace;
+import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.value.Names;
 import io.akkord.table.schema.TableException;
 import java.sql.SQLException;
@@ -106,8 +106,8 @@ public record DynamicPivot(String column, String valuesQuery, String before, Str
         String column = tokens.text(from, hasList ? in : to);
         String values = hasList
                 ? "SELECT CAST(#1 AS VARCHAR) FROM " + tokens.text(in + 1, to) + " WHERE #1 IS NOT NULL"
-                : "SELECT DISTINCT " + asText(column) + " FROM " + tokens.text(pivot + 1, on) + " WHERE ("
-                        + column + ") IS NOT NULL ORDER BY 1 LIMIT " + (MOST_VALUES + 1);
+                : "SELECT DISTINCT " + asText(column) + " FROM " + tokens.text(pivot + 1, on) + " WHERE (" + column
+                        + ") IS NOT NULL ORDER BY 1 LIMIT " + (MOST_VALUES + 1);
         return Optional.of(new DynamicPivot(
                 column, inScope(tokens, pivot, values), tokens.text(0, from), tokens.text(to, tokens.size())));
     }
