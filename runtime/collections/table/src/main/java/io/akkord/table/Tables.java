@@ -80,6 +80,7 @@ public final class Tables {
                 SqlContext.DEFAULT,
                 Optional.empty(),
                 false,
+                false,
                 Optional.empty()));
     }
 

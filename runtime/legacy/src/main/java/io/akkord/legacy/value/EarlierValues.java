@@ -17,7 +17,7 @@ public final class EarlierValues implements OldValues {
 
     /**
      * These saves replaced existing data, which today's refuse unless they are told to, or could write without staging. The
-     * operations of learning accepted unknown categories, transparency and further pages.
+     * operations of learning accepted unknown categories, transparency and further pages, and a table kept the NaN of an array.
      */
     private static final Map<String, String> STORED_MEANINGS = Map.ofEntries(
             Map.entry("io.akkord.array.store.Stack#writePart", "writeReplacement"),
@@ -31,7 +31,9 @@ public final class EarlierValues implements OldValues {
             Map.entry("io.akkord.learn.convert.ImageFiles#embeddingsOf", "embeddingsOfAny"),
             Map.entry("io.akkord.learn.convert.ImagePredictions#ofFiles", "ofAnyFiles"),
             Map.entry("io.akkord.learn.prepare.fitted.Indicators#of", "ofAny"),
-            Map.entry("io.akkord.learn.prepare.fitted.CategoryCodes#of", "ofAny"));
+            Map.entry("io.akkord.learn.prepare.fitted.CategoryCodes#of", "ofAny"), Map.entry("io.akkord.table.internal.convert.ArrayRows#stored", "storedWithNaN"));
+
+
 
     @Override
     public Optional<Object> read(String className, int shape, Supplier<@Nullable Object> next, Records records) {

@@ -2,6 +2,7 @@ package io.akkord.table.internal.job;
 
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Redaction;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.internal.lake.LakeTableSource;
 import io.akkord.table.internal.query.ListedValues;
@@ -10,6 +11,9 @@ import io.akkord.table.internal.query.Runner;
 import io.akkord.table.internal.query.SourceUse;
 import io.akkord.table.internal.source.TableSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -52,8 +56,8 @@ final class Inputs {
         return runner.step("inputs").name().orElseThrow();
     }
 
-    /** Returns the labels of the sources that have changed. Fails if the query cannot be planned any more. */
-    List<String> changed() {
+    /** Says which sources have changed. Fails if the query cannot be planned any more. */
+    List<String> changes() {
         List<String> before =
                 plan == null ? List.of(graphs().note(note()).orElse(OWN).split(" ")) : versions(plan);
         if (before.stream().allMatch(OWN::equals)) {
@@ -63,8 +67,30 @@ final class Inputs {
         List<String> after = versions(now);
         return IntStream.range(0, after.size())
                 .filter(i -> i >= before.size() || !after.get(i).equals(before.get(i)))
-                .mapToObj(i -> now.sources().get(i).listing().facts().label())
+                .mapToObj(i -> "its input "
+                        + now.sources().get(i).listing().facts().label() + " has changed" + firstDifference(now, i))
                 .toList();
+    }
+
+    private String firstDifference(Query now, int source) {
+        if (plan == null || source >= plan.sources().size()) {
+            return "";
+        }
+        Map<String, StoredFile> before = files(plan, source);
+        Map<String, StoredFile> after = files(now, source);
+        return Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .filter(url -> !isOwn.test(url) && !Objects.equals(before.get(url), after.get(url)))
+                .findFirst()
+                .map(url -> " (" + Redaction.message(url)
+                        + (!before.containsKey(url) ? " is new" : after.containsKey(url) ? " differs" : " is gone")
+                        + ")")
+                .orElse("");
+    }
+
+    private static Map<String, StoredFile> files(Query query, int source) {
+        Map<String, StoredFile> files = new TreeMap<>();
+        ListedValues.of(query.sources().get(source).listing()).files().forEach(file -> files.put(file.url(), file));
+        return files;
     }
 
     /** Returns the labels of the sources that have no version. */

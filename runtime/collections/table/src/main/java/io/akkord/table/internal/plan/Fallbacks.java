@@ -2,6 +2,7 @@ package io.akkord.table.internal.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.plan.exchange.Fragment;
+import io.akkord.table.internal.plan.exchange.Ordered;
 import io.akkord.table.internal.plan.exchange.Stages;
 import io.akkord.table.internal.plan.syntax.Collations;
 import io.akkord.table.internal.plan.syntax.Dialect;
@@ -39,9 +40,9 @@ final class Fallbacks {
 
     /**
      * Returns what {@code spread} plans, or else one task. The whole query is {@link NotDistributable} if that
-     * cannot be planned either, or if it has no table with several partitions.
+     * cannot be planned either, or if nothing in it needs the planner: a table with several partitions, a window or a random value.
      */
-    Fragment plan(QueryWalk walk, JsonNode query, Supplier<Fragment> spread) {
+    Ordered plan(QueryWalk walk, JsonNode query, Supplier<Ordered> spread) {
         Stages stages = walk.stages();
         int before = stages.all().size();
         if (!failures.containsKey(query)) {
@@ -51,7 +52,8 @@ final class Fallbacks {
                         hasRecursion && (definesRecursion(query) || limitsRecursion(query)), "a recursion");
                 return spread.get();
             } catch (NotDistributable cause) {
-                isAbandoned = isAbandoned || !Trees.contains(plan, node -> hasPartitions(walk, node));
+                isAbandoned = isAbandoned
+                        || !Trees.contains(plan, node -> hasPartitions(walk, node) || OrderUse.needsPlanner(node));
                 if (isAbandoned) {
                     throw cause;
                 }
@@ -64,7 +66,7 @@ final class Fallbacks {
         try {
             Fragment rows = new OneTask(walk).plan(query);
             explainLastStage(stages, reason);
-            return rows;
+            return Ordered.of(rows, true, Ordered.NO_SOURCE);
         } catch (NotDistributable cause) {
             isAbandoned = true;
             throw new NotDistributable(reason);

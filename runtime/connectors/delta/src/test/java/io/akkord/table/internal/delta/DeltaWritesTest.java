@@ -325,12 +325,7 @@ class DeltaWritesTest extends WithDeltaTable {
 
     @Test
     void aNamedJobCommitsOnceAndIsPlannedAnewAfterAFailure() throws IOException {
-        List<String> warnings = new ArrayList<>();
-        TableWriter job = tables.onGuess(warnings::add)
-                .csv(url() + "/in/*.csv")
-                .named("load")
-                .write()
-                .merge("id");
+        TableWriter job = tables.csv(url() + "/in/*.csv").named("load").write().merge("id");
         String table = url() + "/table";
         writing("SELECT 1 AS id, 0 AS amount").delta(table);
         assertThatThrownBy(() -> job.delta(table)).isInstanceOf(TableException.class);
@@ -338,14 +333,12 @@ class DeltaWritesTest extends WithDeltaTable {
 
         DeltaCommit commit = job.delta(table);
         writing("SELECT 1 AS id, 11 AS amount").merge("id").delta(table);
-        warnings.clear();
 
         assertThat(job.delta(table)).isEqualTo(commit);
         assertThat(rows(table)).containsExactly("[1, 11]");
-        assertThat(warnings).noneMatch(warning -> warning.contains("earlier run"));
+
         Storage.unguarded().delete(table);
-        job.delta(table);
-        assertThat(warnings).anyMatch(warning -> warning.contains("was changed or deleted"));
+        assertThatThrownBy(() -> job.delta(table)).hasMessageContaining("was changed or deleted");
     }
 
     @Test

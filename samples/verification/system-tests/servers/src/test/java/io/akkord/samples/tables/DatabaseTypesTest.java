@@ -13,10 +13,16 @@ import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The database's own answer to a query is the oracle for the same query over its rows. */
 @Timeout(300)
@@ -60,6 +66,32 @@ class DatabaseTypesTest {
                 "where state > 'new' and state <> 'paid'",
                 "order by state desc limit 1",
                 "where ref = '" + REF.toUpperCase() + "'");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void rowsThatMoveBetweenTheRangesOfASplitQueryAreReadOnce(TestDatabase database) throws Exception {
+        database.execute(
+                "CREATE TABLE moving (id int, place int); INSERT INTO moving VALUES (1, 1), (2, 2), (3, 3), (4, 9)");
+        Table moving = tables.jdbc(
+                database.url(), "SELECT * FROM moving", database.login().withSplitBy("place", 8));
+        AtomicBoolean isRead = new AtomicBoolean();
+        try (ExecutorService writer = Executors.newSingleThreadExecutor()) {
+            Future<?> moves = writer.submit(() -> {
+                while (!isRead.get()) {
+                    database.execute("UPDATE moving SET place = 10 - place");
+                }
+                return true;
+            });
+            try {
+                for (int read = 0; read < 3; read++) {
+                    assertThat(moving.select("id").toList(Integer.class)).containsExactlyInAnyOrder(1, 2, 3, 4);
+                }
+            } finally {
+                isRead.set(true);
+            }
+            moves.get();
+        }
     }
 
     @Test

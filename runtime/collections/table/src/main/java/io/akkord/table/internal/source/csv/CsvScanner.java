@@ -41,6 +41,7 @@ final class CsvScanner implements Closeable {
     private long row;
     private int cells;
     private int[] bounds = new int[32];
+    private int[] paddedStarts = new int[17];
     private int rowStart;
     private int rowEnd;
     private String escapedText = "";
@@ -142,6 +143,15 @@ final class CsvScanner implements Closeable {
         return bounds[2 * cell + 1];
     }
 
+    /** Where a cell without quotes begins if the spaces around it count. */
+    int paddedStart(int cell) {
+        return paddedStarts[cell];
+    }
+
+    int paddedEnd(int cell) {
+        return cell + 1 == cells ? rowEnd : paddedStarts[cell + 1] - Math.max(1, longDelimiter.length);
+    }
+
     String text(int cell) {
         return Cells.text(buffer, start(cell), end(cell));
     }
@@ -168,6 +178,7 @@ final class CsvScanner implements Closeable {
             return scanWithLongDelimiter();
         }
         while (true) {
+            paddedStarts[cells] = at;
             at = afterPadding(at);
             at = buffer[at] == dialect.quote() ? scanQuoted(at + 1) : scanPlain(at);
             if (buffer[at] != dialect.separator()) {
@@ -179,6 +190,7 @@ final class CsvScanner implements Closeable {
 
     private int scanWithLongDelimiter() {
         for (int at = position; ; at += longDelimiter.length) {
+            paddedStarts[cells] = at;
             int start = afterPadding(at);
             if (buffer[start] == dialect.quote()) {
                 at = scanQuoted(start + 1);
@@ -290,6 +302,7 @@ final class CsvScanner implements Closeable {
                 throw new BadRow(BadRow.Kind.TOO_MANY_COLUMNS, row + 1, "it has " + ColumnNames.TOO_MANY);
             }
             bounds = Arrays.copyOf(bounds, 2 * Math.min(2 * cells, ColumnNames.LIMIT));
+            paddedStarts = Arrays.copyOf(paddedStarts, bounds.length / 2 + 1);
         }
         bounds[2 * cells] = start;
         bounds[2 * cells + 1] = end;

@@ -11,6 +11,8 @@ import java.util.Optional;
  * @param trustsQuotes whether a quoted cell over several lines is never doubted
  * @param notNull the columns in which an empty cell is an empty text
  * @param hasTitles whether titles are looked for although the files have no header
+ * @param keepsSpacesOfText whether a column of text keeps the spaces that the dialect trims
+ * @param keepsRowsOfNulls whether an empty row is data if it has a cell for each column
  */
 public record CsvSettings(
         Dialect dialect,
@@ -25,7 +27,9 @@ public record CsvSettings(
         boolean skipsBadRows,
         boolean trustsQuotes,
         List<String> notNull,
-        boolean hasTitles) {
+        boolean hasTitles,
+        boolean keepsSpacesOfText,
+        boolean keepsRowsOfNulls) {
     public static CsvSettings of(GivenOptions options, int maxRowBytes) {
         return new CsvSettings(
                 Dialect.of(options, maxRowBytes),
@@ -40,7 +44,9 @@ public record CsvSettings(
                 SkipSettings.of(options).isPresent(),
                 options.flag("strict_mode").orElse(false),
                 options.list("force_not_null"),
-                false);
+                false,
+                options.flag("trim").isEmpty(),
+                options.flag("keep_empty_rows").isEmpty());
     }
 
     /** With what holds for all files if it holds for the first. */
@@ -70,6 +76,8 @@ public record CsvSettings(
                 skipsBadRows,
                 trustsQuotes,
                 notNull,
-                hasTitles);
+                hasTitles,
+                keepsSpacesOfText,
+                keepsRowsOfNulls);
     }
 }

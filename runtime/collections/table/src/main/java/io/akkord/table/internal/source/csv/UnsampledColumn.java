@@ -2,7 +2,6 @@ package io.akkord.table.internal.source.csv;
 
 import io.akkord.table.internal.source.cell.CellFormat;
 import io.akkord.table.internal.source.cell.CellReader;
-import io.akkord.table.internal.source.cell.Cells;
 import io.akkord.table.internal.source.cell.ColumnGuess;
 import io.akkord.table.internal.source.cell.Typing;
 import io.akkord.table.internal.source.staging.ColumnBuffer;
@@ -29,11 +28,12 @@ final class UnsampledColumn implements CellReader {
         if (!guess.isText()
                 && !rows.isMissing(cell)
                 && !(quoting == Quoting.BY_TYPE && rows.scanner().isQuoted(cell))) {
+            CsvScanner row = rows.scanner();
             if (guess.isUnknown()) {
-                firstRow = rows.scanner().row();
-                firstValue = Cells.text(text, from, to);
+                firstRow = row.row();
+                firstValue = row.text(cell);
             }
-            guess.add(text, from, to, () -> "");
+            guess.add(text, row.start(cell), row.end(cell), () -> "");
         }
         return texts.read(text, from, to, out);
     }

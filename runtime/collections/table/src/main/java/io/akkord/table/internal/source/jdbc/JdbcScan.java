@@ -1,6 +1,7 @@
 package io.akkord.table.internal.source.jdbc;
 
 import io.akkord.api.Operation2;
+import io.akkord.database.Dialect;
 import io.akkord.table.internal.engine.Partition;
 import io.akkord.table.internal.engine.Rows;
 import io.akkord.table.internal.engine.Workspace;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +36,11 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
     /** The class of SQL states for values that cannot be computed. */
     private static final String DATA_EXCEPTION = "22";
 
+    static JdbcScan ofAll(Database database, List<Column> columns) {
+        return new JdbcScan(
+                database, columns, IntStream.range(0, columns.size()).boxed().toList(), Selection.ALL);
+    }
+
     @Override
     public Partition apply(List<String> queries, Integer partition) throws IOException, SQLException {
         try (Workspace workspace = Workspace.open()) {
@@ -41,6 +48,12 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
                     workspace,
                     database.read(connection -> read(connection, queries.get(partition), workspace)),
                     columns);
+        }
+    }
+
+    Partition read(Connection connection, String query) throws SQLException, IOException {
+        try (Workspace workspace = Workspace.open()) {
+            return Rows.of(workspace, read(connection, query, workspace), columns);
         }
     }
 
@@ -61,6 +74,10 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
             statement.setFetchSize(
                     statement.getMaxRows() == 0 ? FETCHED_ROWS : Math.min(FETCHED_ROWS, statement.getMaxRows()));
             if (narrowed.isPresent()) {
+                // Only PostgreSQL gives up the transaction after an error, and the snapshot must outlast that.
+                Optional<Savepoint> before = Dialect.of(connection) == Dialect.POSTGRESQL
+                        ? Optional.of(connection.setSavepoint())
+                        : Optional.empty();
                 try {
                     return stage(statement.executeQuery(narrowed.get()), needed, workspace);
                 } catch (SQLException e) {
@@ -69,7 +86,9 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
                     if (!isDataException(e)) {
                         throw e;
                     }
-                    connection.rollback();
+                    if (before.isPresent()) {
+                        connection.rollback(before.get());
+                    }
                 }
             }
             return stage(

@@ -40,6 +40,7 @@ final class ShapeGuess {
     private Seen seen;
     private ColumnGuess scalars;
     private boolean isGiven;
+    private boolean hasNumbers;
     private boolean hasOnlyNotFinite = true;
     private String mixedAt = "";
 
@@ -72,6 +73,7 @@ final class ShapeGuess {
                 scalars = context.typing.among(List.of());
             }
             hasOnlyNotFinite &= isNotFinite;
+            hasNumbers |= parser.currentToken().isNumeric();
             see(isNotFinite ? Seen.NUMBERS : kindOf(parser.currentToken()), place);
         }
         if (parser.currentToken().isScalarValue()) {
@@ -103,6 +105,10 @@ final class ShapeGuess {
     /** The first row with another kind of value than those before. */
     Optional<String> mixedAt() {
         return mixedAt.isEmpty() ? Optional.empty() : Optional.of(mixedAt);
+    }
+
+    boolean hasNumbersAsText() {
+        return seen == Seen.SCALARS && hasNumbers;
     }
 
     Shape shape(String name, FormatChoice choice) {
