@@ -2,6 +2,7 @@ package io.akkord.array;
 
 import io.akkord.api.Operation2;
 import io.akkord.api.Task;
+import io.akkord.api.internal.CheckReturnValue;
 import io.akkord.api.internal.Recorded;
 import io.akkord.array.internal.expr.Lowering;
 import io.akkord.array.internal.expr.Node;
@@ -217,6 +218,7 @@ public final class NumpyFiles {
      * @throws IllegalArgumentException if the array has no axis or is read from the stack in the same directory
      * @see #openStack(Path)
      */
+    @CheckReturnValue
     public static List<Task<String>> savingStack(Chunked array, Path directory) {
         return savingStack(array, ArrayFile.of(directory).url());
     }
@@ -225,6 +227,7 @@ public final class NumpyFiles {
      * Returns tasks that save an array to a path or URL, like {@link #savingStack(Chunked, Path)}. <b>Nothing is written
      * until the tasks are computed.</b> Use {@link ChunkedArrays#writeNpyStack} to write immediately.
      */
+    @CheckReturnValue
     public static List<Task<String>> savingStack(Chunked array, String url) {
         return savingStack(array, url, false);
     }
@@ -233,6 +236,7 @@ public final class NumpyFiles {
      * Returns tasks like {@link #savingStack(Chunked, String)} that also overwrite an existing stack. That stack remains if
      * the write fails.
      */
+    @CheckReturnValue
     public static List<Task<String>> replacingStack(Chunked array, String url) {
         return savingStack(array, url, true);
     }
@@ -265,6 +269,7 @@ public final class NumpyFiles {
      *
      * @hidden
      */
+    @CheckReturnValue
     public static List<Task<String>> saveStack(Chunked array, Path directory) {
         return savingStack(array, directory);
     }

@@ -1,6 +1,7 @@
 package io.akkord.array;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.CheckReturnValue;
 import io.akkord.api.internal.Recorded;
 import io.akkord.array.internal.expr.Lowering;
 import io.akkord.array.internal.expr.Node;
@@ -86,6 +87,7 @@ public final class ZarrArrays {
      * @param version the Zarr format version, 2 or 3
      * @throws IllegalArgumentException if the version is unsupported or the array is read from the same directory
      */
+    @CheckReturnValue
     public static Task<String> saving(Chunked array, Path directory, int version) {
         return saving(array, ArrayFile.of(directory), version, false);
     }
@@ -94,6 +96,7 @@ public final class ZarrArrays {
      * Returns a task that writes an array to a path or URL, like {@link #saving(Chunked, Path, int)}. <b>Nothing is written
      * until the task is computed.</b> Use {@link ChunkedArrays#writeZarr(Chunked, String, int)} to write immediately.
      */
+    @CheckReturnValue
     public static Task<String> saving(Chunked array, String url, int version) {
         return saving(array, ArrayFile.of(url), version, false);
     }
@@ -103,6 +106,7 @@ public final class ZarrArrays {
      *
      * @hidden
      */
+    @CheckReturnValue
     public static Task<String> save(Chunked array, Path directory, int version) {
         return saving(array, directory, version);
     }
@@ -111,6 +115,7 @@ public final class ZarrArrays {
      * Returns a task like {@link #saving(Chunked, String, int)} that also overwrites an existing array, including its
      * attributes. That array remains if the write fails.
      */
+    @CheckReturnValue
     public static Task<String> replacing(Chunked array, String url, int version) {
         return saving(array, ArrayFile.of(url), version, true);
     }

@@ -4,6 +4,7 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Portable;
 import io.akkord.api.Task;
+import io.akkord.api.internal.CheckReturnValue;
 import io.akkord.bag.internal.flow.BagStep;
 import io.akkord.bag.internal.flow.Direction;
 import io.akkord.bag.internal.flow.Ending;
@@ -67,6 +68,7 @@ public final class BagTasks<T> {
     }
 
     /** Returns a task that writes the bag and yields the files, like {@link Actions#write}. */
+    @CheckReturnValue
     public Task<List<StoredFile>> write(Output output) {
         Task<OutputFolder> folder = output.begin(layout.inputFiles());
         return OutputFolder.commit(folder, layout.end(first -> output.writer(first, layout.size()), List.of(folder)));

@@ -4,6 +4,7 @@ import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
 import io.akkord.api.Operation4;
 import io.akkord.api.Task;
+import io.akkord.api.internal.CheckReturnValue;
 import io.akkord.bag.Bag;
 import io.akkord.bag.Bags;
 import io.akkord.image.feature.Feature;
@@ -133,6 +134,7 @@ public final class ImageBag {
      * @return a lazy task that produces the location, size and SHA-256 hash of each written file, in the order of
      *     {@link #names()}
      */
+    @CheckReturnValue
     public Task<List<Processed<Saved>>> saving(Path folder, String ending) {
         return saving(folder, ending, OutputFiles.QUALITY);
     }
@@ -155,6 +157,7 @@ public final class ImageBag {
      *     {@link #names()}
      * @throws IllegalArgumentException if the format or quality is invalid, or an input image would be overwritten
      */
+    @CheckReturnValue
     public Task<List<Processed<Saved>>> saving(Path folder, String ending, int quality) {
         return saving(folder.toAbsolutePath().toString(), ending, quality);
     }
@@ -165,6 +168,7 @@ public final class ImageBag {
      * @return a lazy task that produces the location, size and SHA-256 hash of each written file, in the order of
      *     {@link #names()}
      */
+    @CheckReturnValue
     public Task<List<Processed<Saved>>> saving(String folder, String ending) {
         return saving(folder, ending, OutputFiles.QUALITY);
     }
@@ -175,6 +179,7 @@ public final class ImageBag {
      * @return a lazy task that produces the location, size and SHA-256 hash of each written file, in the order of
      *     {@link #names()}
      */
+    @CheckReturnValue
     public Task<List<Processed<Saved>>> saving(String folder, String ending, int quality) {
         OutputFiles.requireFormat(ending, quality);
         List<String> targets = OutputFiles.of(names(), folder, ending);
@@ -297,6 +302,7 @@ public final class ImageBag {
      *
      * @hidden
      */
+    @CheckReturnValue
     public Task<List<Processed<Saved>>> save(Path folder, String ending) {
         return saving(folder, ending);
     }
@@ -306,6 +312,7 @@ public final class ImageBag {
      *
      * @hidden
      */
+    @CheckReturnValue
     public Task<List<Processed<Saved>>> save(Path folder, String ending, int quality) {
         return saving(folder, ending, quality);
     }

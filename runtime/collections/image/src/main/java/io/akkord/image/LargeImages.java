@@ -3,6 +3,7 @@ package io.akkord.image;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
 import io.akkord.api.Task;
+import io.akkord.api.internal.CheckReturnValue;
 import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.os.LocalPath;
 import io.akkord.array.Block;
@@ -171,6 +172,7 @@ public final class LargeImages {
      *
      * @throws IllegalArgumentException if the array is not an image or exceeds the TIFF limit of 4 GiB
      */
+    @CheckReturnValue
     public static Task<String> saving(Chunked image, Path file) {
         return saving(image, file.toAbsolutePath().toString());
     }
@@ -179,11 +181,13 @@ public final class LargeImages {
      * Returns a task that writes a TIFF file to a path or URL, like {@link #saving(Chunked, Path)}. For a URL, the final
      * task needs enough scratch space for the entire file.
      */
+    @CheckReturnValue
     public static Task<String> saving(Chunked image, String url) {
         return saving(image, url, false);
     }
 
     /** Returns a task like {@link #saving(Chunked, String)} that also overwrites an existing file. */
+    @CheckReturnValue
     public static Task<String> replacing(Chunked image, String url) {
         return saving(image, url, true);
     }
@@ -251,6 +255,7 @@ public final class LargeImages {
      *
      * @hidden
      */
+    @CheckReturnValue
     public static Task<String> save(Chunked image, Path file) {
         return saving(image, file);
     }

@@ -1,6 +1,7 @@
 package io.akkord.learn;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.CheckReturnValue;
 import io.akkord.api.internal.Recorded;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.internal.convert.ModelParts;
@@ -77,6 +78,7 @@ public final class Models {
      * @param url the path or URL of the directory, which the workers' {@code akkord.files.allow} setting must permit
      * @return a task that produces the absolute path or URL of the directory
      */
+    @CheckReturnValue
     public static Task<String> saving(Task<Model> model, String url) {
         return Task.combine(Models::save, model, Task.literal(Storage.absolute(url)))
                 .effect();
@@ -92,6 +94,7 @@ public final class Models {
      * @param url the path or URL of the directory, which the workers' {@code akkord.files.allow} setting must permit
      * @return a task that produces the absolute path or URL of the directory
      */
+    @CheckReturnValue
     public static Task<String> replacing(Task<Model> model, String url) {
         return Task.combine(Models::replace, model, Task.literal(Storage.absolute(url)))
                 .effect();

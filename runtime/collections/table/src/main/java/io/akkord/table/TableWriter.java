@@ -1,6 +1,7 @@
 package io.akkord.table;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.CheckReturnValue;
 import io.akkord.api.internal.Recorded;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -237,6 +238,7 @@ public final class TableWriter {
      * Returns a task that writes the directory once and yields its files. Blocks while the query is planned and the
      * destination is checked. See {@link TableTasks}.
      */
+    @CheckReturnValue
     public Task<List<StoredFile>> task(OutputFormat format, String folder) {
         FolderDestination destination = new FolderDestination(folder, options.overwritesFiles());
         return Job.prepare(

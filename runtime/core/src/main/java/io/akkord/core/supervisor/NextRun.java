@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor;
 
-import io.akkord.core.supervisor.state.SubmissionHash;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.internal.bytes.PackedWriter;
 import io.akkord.core.await.ExposedValues;
@@ -13,6 +12,7 @@ import io.akkord.core.packed.Sha256;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.SubmissionHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.akkord.core.supervisor;
 
-import io.akkord.core.supervisor.state.SubmissionHash;
 import io.akkord.core.graph.CodeComparison;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.SegmentComparison;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.SubmissionHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

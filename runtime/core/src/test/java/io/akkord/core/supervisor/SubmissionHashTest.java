@@ -2,11 +2,11 @@ package io.akkord.core.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.akkord.core.supervisor.state.SubmissionHash;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.supervisor.state.SubmissionHash;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -31,9 +31,8 @@ public final class EarlierValues implements OldValues {
             Map.entry("io.akkord.learn.convert.ImageFiles#embeddingsOf", "embeddingsOfAny"),
             Map.entry("io.akkord.learn.convert.ImagePredictions#ofFiles", "ofAnyFiles"),
             Map.entry("io.akkord.learn.prepare.fitted.Indicators#of", "ofAny"),
-            Map.entry("io.akkord.learn.prepare.fitted.CategoryCodes#of", "ofAny"), Map.entry("io.akkord.table.internal.convert.ArrayRows#stored", "storedWithNaN"));
-
-
+            Map.entry("io.akkord.learn.prepare.fitted.CategoryCodes#of", "ofAny"),
+            Map.entry("io.akkord.table.internal.convert.ArrayRows#stored", "storedWithNaN"));
 
     @Override
     public Optional<Object> read(String className, int shape, Supplier<@Nullable Object> next, Records records) {
