@@ -34,7 +34,8 @@ class TableStagesTest {
         try (AkkordNode node =
                 AkkordNode.startLocal(ConfigFactory.parseMap(Map.of("akkord.directory", directory.toString()))
                         .withFallback(ConfigFactory.load()))) {
-            Table totals = Tables.in(node.akkord()).sql("select shop, sum(amount) from '" + file + "' group by shop order by shop");
+            Table totals = Tables.in(node.akkord())
+                    .sql("select shop, sum(amount) from '" + file + "' group by shop order by shop");
             assertThat(totals.rows()).hasSize(2);
             explained = totals.explain();
 

@@ -42,9 +42,8 @@ record OrderUse(Dialect dialect, boolean isTotal) {
         if (select.hasNonNull("sample") || draws(select)) {
             return true;
         }
-        return calls.isEmpty() && select.path("group_sets").isEmpty()
-                ? ofGroups(select, isSeen)
-                : choosesByOrder(calls);
+        boolean groups = !calls.isEmpty() || !select.path("group_sets").isEmpty();
+        return groups ? choosesByOrder(calls) : ofGroups(select, isSeen);
     }
 
     /** For the rows that remain after the grouping, if there is one. */
