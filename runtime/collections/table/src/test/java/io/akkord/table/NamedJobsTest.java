@@ -157,7 +157,7 @@ class NamedJobsTest extends WithTables {
         assertThat(warnings).isEmpty();
 
         put("in/day=1/b.csv", "amount\n30\n");
-        assertOutdated(count::get, "b.csv is new");
+        assertOutdated(() -> assertThat(count.get()).isOne(), "b.csv is new");
     }
 
     private Table increment() {
