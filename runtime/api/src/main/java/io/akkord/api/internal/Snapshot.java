@@ -36,7 +36,8 @@ public interface Snapshot {
 
         private static @Nullable Taker find() {
             try {
-                return (Taker) Class.forName("io.akkord.execution.operation.Snapshots")
+                return Class.forName("io.akkord.execution.operation.Snapshots")
+                        .asSubclass(Taker.class)
                         .getConstructor()
                         .newInstance();
             } catch (ClassNotFoundException _) {
