@@ -109,9 +109,9 @@ class PartitionKeysTest extends WithTables {
     void aDataFileWithAHiddenNameIsAReportedGuess() {
         for (String ending : List.of(".csv", ".parquet")) {
             people.write().file(folder + "/2024" + ending);
-            people.write().file(folder + "/_2023" + ending);
+            people.write().file(folder + "/.2023" + ending);
             assertThat(tables.sql("from '" + folder + "/*" + ending + "'").guesses())
-                    .anyMatch(guess -> guess.contains("_2023" + ending + " is left out"));
+                    .anyMatch(guess -> guess.contains(".2023" + ending + " is left out"));
         }
     }
 

@@ -68,7 +68,7 @@ class TableProgramsTest extends WithTables {
         Files.write(folder.resolve("programs.txt"), programs);
         List<String> expected = new PythonScript("AKKORD_PYTHON", Assumptions::abort).run("programs.py", folder);
         Table whole = tables.withPartitionBytes(1 << 26).parquet(folder + "/whole.parquet");
-        Table parts = tables.withPartitionBytes(ROWS * 5L).parquet(folder + "/parts");
+        Table parts = tables.withPartitionBytes(560L + ROWS).parquet(folder + "/parts");
         assertThat(Stream.of(whole, parts)
                         .map(table -> table.tasks().partitions(Row.class).size()))
                 .containsExactly(1, 7);

@@ -78,7 +78,8 @@ final class TableRecords {
             entry(SOURCE + "sql.GlobSource", WITHOUT_OPTIONS),
             entry(
                     SOURCE + "file.FileSet",
-                    RecordChange.ofMembers(files -> files, files -> files.without("refusesHiddenData"))),
+                    RecordChange.ofMembers(
+                            files -> files.with("skipsHiddenData", true), files -> files.without("skipsHiddenData"))),
             entry(
                     SOURCE + "text.TextSettings",
                     RecordChange.ofMembers(TableRecords::readText, TableRecords::writeText)),
@@ -92,9 +93,10 @@ final class TableRecords {
             entry(
                     SOURCE + "csv.CsvSettings",
                     RecordChange.ofMembers(
-                            settings -> settings.with("notNull", List.of()),
-                            settings ->
-                                    settings.without(CSV_MEMBERS).without("keepsSpacesOfText", "keepsRowsOfNulls"))),
+                            settings -> settings.with("notNull", List.of())
+                                    .with("trimsText", true)
+                                    .with("skipsRowsOfNulls", true),
+                            settings -> settings.without(CSV_MEMBERS).without("trimsText", "skipsRowsOfNulls"))),
             entry(SOURCE + "csv.CsvFormat", RecordChange.ofMembers(format -> format, TableRecords::writeCsv)),
             entry(CSV_READER, new RecordChange(TableRecords::readCsv, present -> present)),
             entry(CSV_EXTRAS, RecordChange.MERGED),

@@ -89,6 +89,13 @@ class StoredTextTest {
     }
 
     @Test
+    void aTableTrimsItsTextAndSkipsRowsOfNulls() throws IOException, SQLException {
+        assertThat(read(CsvSource.of(file("name,id\n Ada ,1\n,\nBo,2\n", "UTF-8"), CsvOptions.DEFAULT), "#1"))
+                .containsExactly("Ada", "Bo");
+    }
+
+
+    @Test
     void aFileOfAWebServerIsRefusedInsteadOfGuessedBecauseItsDeclaredCharsetIsNotRead() throws IOException {
         byte[] text = "name,id\nRīga,1\n".getBytes("windows-1257");
         Files.write(directory.resolve("rows.csv"), text);

@@ -135,7 +135,7 @@ public record CsvFormat(
                         reader,
                         settings.skipsBadRows() ? out.checkedColumn(i) : needed.orElseThrow(),
                         settings.notNull().stream().anyMatch(name::equalsIgnoreCase),
-                        settings.keepsSpacesOfText() && written.type().equals(CellType.VARCHAR)));
+                        !settings.trimsText() && written.type().equals(CellType.VARCHAR)));
             }
         }
         return targets.toArray(Target[]::new);

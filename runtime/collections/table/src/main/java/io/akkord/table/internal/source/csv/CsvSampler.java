@@ -84,7 +84,7 @@ final class CsvSampler implements Sampler {
                 guesses.putIfAbsent(
                         "keep_empty_rows = true", "empty rows are left out (" + file.place(rows.firstEmptyRow()) + ")");
             }
-            if (row.hasTrimmed() && settings.keepsSpacesOfText()) {
+            if (row.hasTrimmed() && !settings.trimsText()) {
                 guesses.putIfAbsent("trim = true", "spaces around text are kept");
             }
             return new Extent(count, row.offset());

@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param trustsQuotes whether a quoted cell over several lines is never doubted
  * @param notNull the columns in which an empty cell is an empty text
  * @param hasTitles whether titles are looked for although the files have no header
- * @param keepsSpacesOfText whether a column of text keeps the spaces that the dialect trims
- * @param keepsRowsOfNulls whether an empty row is data if it has a cell for each column
+ * @param trimsText whether a column of text also loses the spaces that the dialect trims
+ * @param skipsRowsOfNulls whether an empty row is left out even if it has a cell for each column
  */
 public record CsvSettings(
         Dialect dialect,
@@ -28,8 +28,8 @@ public record CsvSettings(
         boolean trustsQuotes,
         List<String> notNull,
         boolean hasTitles,
-        boolean keepsSpacesOfText,
-        boolean keepsRowsOfNulls) {
+        boolean trimsText,
+        boolean skipsRowsOfNulls) {
     public static CsvSettings of(GivenOptions options, int maxRowBytes) {
         return new CsvSettings(
                 Dialect.of(options, maxRowBytes),
@@ -45,8 +45,8 @@ public record CsvSettings(
                 options.flag("strict_mode").orElse(false),
                 options.list("force_not_null"),
                 false,
-                options.flag("trim").isEmpty(),
-                options.flag("keep_empty_rows").isEmpty());
+                options.flag("trim").orElse(false),
+                !options.flag("keep_empty_rows").orElse(true));
     }
 
     /** With what holds for all files if it holds for the first. */
@@ -77,7 +77,7 @@ public record CsvSettings(
                 trustsQuotes,
                 notNull,
                 hasTitles,
-                keepsSpacesOfText,
-                keepsRowsOfNulls);
+                trimsText,
+                skipsRowsOfNulls);
     }
 }

@@ -116,7 +116,7 @@ final class DataRows implements Closeable {
         if (settings.keepsEmptyRows()) {
             return true;
         }
-        if ((settings.keepsRowsOfNulls() || layout.quoting() != Quoting.USUAL) && scanner.cells() == width) {
+        if ((!settings.skipsRowsOfNulls() || layout.quoting() != Quoting.USUAL) && scanner.cells() == width) {
             firstRowOfNulls = firstRowOfNulls == 0 ? scanner.row() : firstRowOfNulls;
             return true;
         }

@@ -14,14 +14,14 @@ import java.util.List;
  * The files that make a table.
  *
  * @param patterns absolute
- * @param refusesHiddenData whether a hidden file that looks like data is an error, and not only a guess
+ * @param skipsHiddenData whether a hidden file that looks like data is only a guess, and no error
  */
 public record FileSet(
         List<String> patterns,
         boolean unionByName,
         boolean hivePartitioning,
         boolean filename,
-        boolean refusesHiddenData) {
+        boolean skipsHiddenData) {
     /** Relative paths become absolute here. */
     public static FileSet of(List<String> patterns, GivenOptions options) {
         if (patterns.isEmpty()) {
@@ -35,7 +35,7 @@ public record FileSet(
                 options.flag("union_by_name").orElse(false),
                 options.flag(PathOptions.PARTITIONING).orElse(true),
                 paths.filename().isPresent(),
-                true);
+                false);
     }
 
     /** At least one. */
@@ -44,7 +44,7 @@ public record FileSet(
         List<String> guesses = new ArrayList<>();
         for (String pattern : patterns) {
             Listing listing = Listing.of(storage, pattern);
-            if (refusesHiddenData && listing.doubt().isPresent()) {
+            if (!skipsHiddenData && listing.doubt().isPresent()) {
                 throw new TableException(listing.doubt().get());
             }
             files.addAll(listing.files());
