@@ -151,10 +151,13 @@ class JsonFilesTest extends InlineBags {
 
     @Test
     void aFieldWithAQualifierDoesNotStandInForThePlainOne() throws IOException {
-        String file = file("a", "{\"text\": \"a\"}\n{\"_text\": \"b\", \"@text\": \"c\"}\n{\"text %\": \"d\"}");
-
-        assertThat(bags.jsonLines(file, Fields.class).toList())
+        assertThat(bags.jsonLines(file("a", "{\"_text\": \"b\", \"text\": \"a\"}"), Fields.class)
+                        .toList())
                 .extracting(Fields::text)
-                .containsExactly(Optional.of("a"), Optional.empty(), Optional.empty());
+                .containsExactly(Optional.of("a"));
+        for (String field : List.of("_text", "@text", "text %")) {
+            assertThat(failureOf(bags.jsonLines(file("b", "{\"" + field + "\": \"b\"}"), Fields.class)))
+                    .hasMessageContaining("the field " + field + " is ignored");
+        }
     }
 }

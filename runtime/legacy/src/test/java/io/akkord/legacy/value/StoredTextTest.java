@@ -94,7 +94,6 @@ class StoredTextTest {
                 .containsExactly("Ada", "Bo");
     }
 
-
     @Test
     void aFileOfAWebServerIsRefusedInsteadOfGuessedBecauseItsDeclaredCharsetIsNotRead() throws IOException {
         byte[] text = "name,id\nRīga,1\n".getBytes("windows-1257");
