@@ -90,7 +90,7 @@ class GraphCompilerSpec extends AnyFunSuite {
     }
   }
 
-  test("tasks are merged exactly if their content is equal") {
+  test("mergeable tasks are merged exactly if their content is equal") {
     forAllTasks { (_, tasks) =>
       val outputs = tasks.all
       val numbers = compile(outputs, unfused).outputs

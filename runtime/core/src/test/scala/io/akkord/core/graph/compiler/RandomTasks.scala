@@ -11,7 +11,7 @@ import scala.util.Random
 final case class Known(task: Task[Object], value: Object, content: String)
 
 /**
- * Random DAGs of every kind of task, with repeated content, keys, options and literals. Each task comes with the value
+ * Random DAGs of every kind of mergeable task, with repeated content, keys, options and literals. Each task comes with the value
  * that it must have and a content that is equal exactly for tasks that must be one.
  */
 final class RandomTasks(random: Random) {
@@ -81,7 +81,7 @@ final class RandomTasks(random: Random) {
         Task.combine(three, tasks.get(0), tasks.get(1), tasks.get(2))
     }
     val content = s"$kind ${Functions.name(operation)}(${inputs.map(_.content.hashCode64).mkString(",")})"
-    Known(task.asInstanceOf[Task[Object]], Functions.value(kind, operation, inputs.map(_.value)), content)
+    Known(task.asInstanceOf[Task[Object]].mergeable(), Functions.value(kind, operation, inputs.map(_.value)), content)
   }
 
   /** With options and keys, some of them. */

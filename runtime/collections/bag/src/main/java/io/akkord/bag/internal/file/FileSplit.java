@@ -6,6 +6,7 @@ import io.akkord.formats.text.UnreadableText;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.internal.Listing;
 import io.akkord.storage.internal.store.Location;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,7 +34,13 @@ public record FileSplit(StoredFile file, long from, long to) {
         Storage storage = Storage.guarded();
         List<List<FileSplit>> partitions = new ArrayList<>();
         long room = -1;
-        for (StoredFile file : storage.list(pattern)) {
+        Listing listing = Listing.of(storage, pattern);
+        if (listing.doubt().isPresent()) {
+            throw new IOException(listing.doubt().get());
+        }
+        listing.warnings()
+                .forEach(warning -> System.getLogger("io.akkord.bag").log(System.Logger.Level.WARNING, warning));
+        for (StoredFile file : listing.files()) {
             boolean cuts = file.size() > partitionBytes && format.canCut(storage, file);
             for (FileSplit split : cut(file, cuts ? (file.size() - 1) / partitionBytes + 1 : 1)) {
                 long weight = Math.max(split.plainBytes(), partitionBytes / MOST_FILES);

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A name that is used again never gives the answer to another question. */
-class NamedActionsTest {
+/** A bag has the input that its program means, also when a name is used again. */
+class BagInputsTest {
     @TempDir
     Path directory;
 
@@ -68,5 +68,16 @@ class NamedActionsTest {
         record[0] = 2;
 
         assertThat(bag.toList()).containsExactly(1);
+    }
+
+    @Test
+    void aHiddenFileThatLooksLikeDataIsRefusedUntilThePatternDecides() throws IOException {
+        Files.writeString(directory.resolve("jan.txt"), "x\n");
+        Files.writeString(directory.resolve("_feb.txt"), "y\n");
+
+        assertThatThrownBy(() -> bags.lines(directory.toString()).count())
+                .hasMessageContaining("_feb.txt looks like data");
+        assertThat(bags.lines(directory + "/{*,_*}").count()).isEqualTo(2);
+        assertThat(bags.lines(directory + "/[!_]*").count()).isOne();
     }
 }
