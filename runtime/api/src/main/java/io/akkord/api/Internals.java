@@ -77,4 +77,9 @@ final class Internals implements ApiAccess {
     public @Nullable Snapshot snapshot(Task<?> task) {
         return task.snapshot();
     }
+
+    @Override
+    public @Nullable Snapshot snapshot(Portable<?> portable) {
+        return portable.snapshot();
+    }
 }

@@ -1,8 +1,10 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.Snapshot;
 import io.akkord.api.internal.TaskCodec;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -21,21 +23,27 @@ public final class Portable<F extends Operation> {
     private final @Nullable F function;
     private final byte[] name;
     private final boolean impure;
+    private final @Nullable Snapshot snapshot;
 
-    private Portable(@Nullable F function, byte[] name, boolean impure) {
+    private Portable(@Nullable F function, byte[] name, boolean impure, @Nullable Snapshot snapshot) {
+        this.snapshot = snapshot;
         this.function = function;
         this.name = name;
         this.impure = impure;
     }
 
-    /** Wraps a non-null function. The values that the function captures are read when the graph is submitted. */
+    /** Wraps a non-null function. Later changes to the values that it has captured do not affect the wrapper. */
     public static <F extends Operation> Portable<F> of(F function) {
-        return new Portable<>(Objects.requireNonNull(function, "the function is null"), new byte[0], false);
+        return new Portable<>(
+                Objects.requireNonNull(function, "the function is null"),
+                new byte[0],
+                false,
+                Snapshot.ofCaptured(Optional.of(function)));
     }
 
     /** Allows the function to call steps as ordinary methods. Use this only if impure tasks or sinks call it. */
     public Portable<F> impure() {
-        return new Portable<>(function, name, true);
+        return new Portable<>(function, name, true, snapshot);
     }
 
     /** Returns whether {@link #impure} made this wrapper. The mark is not serialized, and equality ignores it. */
@@ -43,9 +51,14 @@ public final class Portable<F extends Operation> {
         return impure;
     }
 
+    @Nullable
+    Snapshot snapshot() {
+        return snapshot;
+    }
+
     /** Restores a wrapper from its serialized name. */
     static Portable<?> named(byte[] name) {
-        return new Portable<>(null, name.clone(), false);
+        return new Portable<>(null, name.clone(), false, null);
     }
 
     /** Returns the serialized name of the function. */

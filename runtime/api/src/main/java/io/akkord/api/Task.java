@@ -1077,7 +1077,7 @@ public final class Task<T> {
     }
 
     /**
-     * Returns a copy that is one task with every equal mergeable task of its graph. Tasks are equal if they have the same
+     * Returns a copy that is one task with every equal mergeable task of its submission or open graph. Tasks are equal if they have the same
      * operation, arguments, options and input tasks. An impure task is never merged.
      *
      * <p>This corresponds to {@code pure=True} in Dask. Use it where a recursion builds the same call many times.

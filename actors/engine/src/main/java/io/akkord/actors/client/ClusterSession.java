@@ -22,6 +22,9 @@ public interface ClusterSession extends Session {
      */
     void sendCodeOf(Class<?> caller);
 
+    /** From now on graphs are made for worker processes that this program has started with its class path. */
+    void useChildProcesses();
+
     /**
      * A view of this session whose graphs get the code and the owner of that graph, even after it is deleted. It is this session
      * itself unless the cluster has the newest version. It is not to be closed.

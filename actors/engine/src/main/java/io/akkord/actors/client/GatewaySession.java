@@ -237,6 +237,11 @@ public final class GatewaySession extends ClientSession implements ClusterSessio
         encoders = values -> new SendingEncoder(encoder(ProgramCode.NONE, values), sender, callers, provenance);
     }
 
+    @Override
+    public void useChildProcesses() {
+        encoders = values -> encoder(ProgramCode.NONE, values).forChildProcesses();
+    }
+
     private Provenance provenance(Class<?> caller) {
         Provenance account = ProgramOrigin.provenance(caller);
         return gateway.pass()

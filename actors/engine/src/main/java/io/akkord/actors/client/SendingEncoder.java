@@ -86,6 +86,11 @@ final class SendingEncoder implements ValueEncoder {
     }
 
     @Override
+    public long valueCode() {
+        return encoder.valueCode();
+    }
+
+    @Override
     public Object restore(Snapshot snapshot, Object present) {
         return encoder.restore(snapshot, present);
     }

@@ -152,6 +152,8 @@ public final class AkkordNode implements AutoCloseable {
         // Worker processes have the class path, and lack only what is beside it.
         if (processes != null && program.getClassLoader() != ClassLoader.getSystemClassLoader()) {
             ((ClusterSession) akkord()).sendCodeOf(program);
+        } else if (processes != null) {
+            ((ClusterSession) akkord()).useChildProcesses();
         }
         return new OwningSession(this::akkord, this::close);
     }

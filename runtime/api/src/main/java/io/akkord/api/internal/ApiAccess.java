@@ -43,4 +43,7 @@ public interface ApiAccess {
 
     @Nullable
     Snapshot snapshot(Task<?> task);
+
+    @Nullable
+    Snapshot snapshot(Portable<?> portable);
 }

@@ -23,6 +23,9 @@ public final class AttributeKeys {
     /** Of a schedule and of its runs: a hash of the tasks of a run and of their code. */
     public static final Key<String> WORK = text("work");
 
+    /** Of a named graph: a fingerprint of the code in the classes of its values. */
+    public static final Key<String> VALUE_CODE = text("value-code");
+
     /** A submission was refused because its parts came from two clients, so it can be sent again. */
     public static final Key<Boolean> MIXED_PARTS = flag("mixed-parts");
 

@@ -27,7 +27,15 @@ public final class CodeComparison {
         return IntStream.range(0, Math.min(before.size(), now.size()))
                 .mapToObj(row -> difference(before.get(row), now.get(row)))
                 .flatMap(Optional::stream)
-                .findFirst();
+                .findFirst()
+                .or(
+                        () -> known.program().conventions().checksOwnClassOnly()
+                                        || known.program()
+                                                .valueCode()
+                                                .equals(given.program().valueCode())
+                                ? Optional.empty()
+                                : Optional.of(
+                                        "code in the classes of its arguments has changed, such as a constructor, compareTo or toString"));
     }
 
     private static Optional<String> difference(OperationSpec before, OperationSpec now) {
@@ -47,9 +55,9 @@ public final class CodeComparison {
     }
 
     /** Hashes what is compared, for a name whose graph is pruned. It is 0 if nothing is. */
-    public static long hash(List<OperationSpec> operations) {
-        long hash = 0;
-        for (OperationSpec operation : operations) {
+    public static long hash(GraphSegment segment) {
+        long hash = segment.program().valueCode().hashCode();
+        for (OperationSpec operation : segment.operationTable()) {
             if (operation.isVersioned()) {
                 hash = 31 * hash + operation.fingerprint();
                 for (StaticValue value : operation.settings()) {

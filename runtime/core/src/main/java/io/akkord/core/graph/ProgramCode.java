@@ -84,6 +84,14 @@ public record ProgramCode(String hash, String whyNotSent, List<ClassVersion> cla
                         : attributes.with(AttributeKeys.TRACE_CONTEXT, context.replace('\n', ' ')));
     }
 
+    public ProgramCode withValueCode(long fingerprint) {
+        return with(attributes.with(AttributeKeys.VALUE_CODE, Long.toHexString(fingerprint)));
+    }
+
+    String valueCode() {
+        return text(AttributeKeys.VALUE_CODE);
+    }
+
     /** The context of the span that submitted the graph; empty if the graph is not traced. */
     public String traceContext() {
         return text(AttributeKeys.TRACE_CONTEXT);

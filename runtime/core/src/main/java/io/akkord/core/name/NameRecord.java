@@ -116,7 +116,7 @@ public record NameRecord(
                         state.inheritance().hasEarlierRuns()
                                 ? 0
                                 : CodeComparison.hash(
-                                        state.submission().segments().getFirst().operationTable()),
+                                        state.submission().segments().getFirst()),
                         Summaries.provenance(state),
                         areFew ? Optional.of(outputs(state, results, wanted)) : Optional.empty()),
                 wanted);
@@ -155,7 +155,7 @@ public record NameRecord(
     public Optional<String> refusalOf(byte[] segment) {
         try {
             GraphSegment given = SegmentCodec.decode(segment);
-            if (content.matches(given) && code != 0 && code != CodeComparison.hash(given.operationTable())) {
+            if (content.matches(given) && code != 0 && code != CodeComparison.hash(given)) {
                 return Optional.of("the name is already used by another version of this graph, which ended at "
                         + Instant.ofEpochMilli(endedMillis)
                         + ": its code or a static field that it reads has changed. Choose another name, or delete the graph "

@@ -4,11 +4,13 @@ import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.MethodHandleEntry;
+import java.lang.classfile.instruction.ArrayLoadInstruction;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The methods, fields and types that each method of a class refers to. It reads a method when that is first asked for. One thread at a time. */
 public final class References {
@@ -38,7 +41,8 @@ public final class References {
         VIRTUAL_CALL,
         READ_STATIC,
         WRITE_STATIC,
-        INSTANCE_FIELD
+        INSTANCE_FIELD,
+        CLASS_LITERAL
     }
 
     /**
@@ -49,7 +53,7 @@ public final class References {
 
     /**
      * @param types the binary names of the classes whose objects the method may handle
-     * @param isOfRecord whether it is a record's generated {@code equals}, {@code hashCode} or {@code toString}
+     * @param isOfRecord whether it is a record's generated {@code equals}, {@code hashCode}, {@code toString} or constructor
      */
     public record OfMethod(int flags, List<Reference> members, Set<String> types, boolean isOfRecord) {}
 
@@ -57,9 +61,15 @@ public final class References {
     private final Map<String, OfMethod> known = new HashMap<>();
     private final Set<String> componentTypes = new HashSet<>();
     private final Set<String> staticFields = new HashSet<>();
+    private final String canonicalConstructor;
 
     public References(ClassFile file) {
         ClassModel model = file.parse();
+        this.canonicalConstructor = model.findAttribute(Attributes.record())
+                .map(all -> all.components().stream()
+                        .map(component -> component.descriptor().stringValue())
+                        .collect(Collectors.joining("", "<init>(", ")V")))
+                .orElse("");
         model.fields().stream()
                 .filter(field -> field.flags().has(AccessFlag.STATIC))
                 .forEach(field -> staticFields.add(field.fieldName().stringValue()));
@@ -86,16 +96,22 @@ public final class References {
         return staticFields;
     }
 
+    /** Empty if the class is no record. */
+    public String canonicalConstructor() {
+        return canonicalConstructor;
+    }
+
     /** The binary names of the classes in a record's components. */
     public Set<String> componentTypes() {
         return componentTypes;
     }
 
     public Optional<OfMethod> of(String method) {
-        return Optional.ofNullable(methods.get(method)).map(model -> known.computeIfAbsent(method, _ -> read(model)));
+        return Optional.ofNullable(methods.get(method))
+                .map(model -> known.computeIfAbsent(method, _ -> read(model, method.equals(canonicalConstructor))));
     }
 
-    private static OfMethod read(MethodModel method) {
+    private static OfMethod read(MethodModel method, boolean isCanonical) {
         List<Reference> members = new ArrayList<>();
         Set<String> types = new HashSet<>();
         addTypes(
@@ -104,9 +120,13 @@ public final class References {
                         .orElse(method.methodType())
                         .stringValue(),
                 types);
-        boolean isOfRecord = false;
-        boolean hasSwitch = false;
-        for (CodeElement element : method.code().map(CodeModel::elementList).orElse(List.of())) {
+        List<CodeElement> code = method.code().map(CodeModel::elementList).orElse(List.of());
+        // The generated one calls its superclass, assigns each field with three instructions, and returns.
+        boolean isOfRecord = isCanonical
+                && code.stream().filter(Instruction.class::isInstance).count()
+                        == 3L * method.methodTypeSymbol().parameterCount() + 3;
+        CodeElement last = null;
+        for (CodeElement element : code) {
             switch (element) {
                 case FieldInstruction field -> members.add(reference(kindOf(field), field.field(), false));
                 case InvokeInstruction call ->
@@ -135,16 +155,25 @@ public final class References {
                     addTypes(cast.type().asSymbol().descriptorString(), types);
                 case ConstantInstruction.LoadConstantInstruction load
                 when load.constantEntry() instanceof ClassEntry type ->
-                    addTypes(type.asSymbol().descriptorString(), types);
-                case TableSwitchInstruction _, LookupSwitchInstruction _ -> hasSwitch = true;
+                    members.add(new Reference(
+                            Kind.CLASS_LITERAL,
+                            type.asInternalName().replace('/', '.'),
+                            "",
+                            type.asSymbol().descriptorString(),
+                            false));
+                case TableSwitchInstruction _, LookupSwitchInstruction _ -> {
+                    // The hash of a switch has the names of its cases in place of their numbers.
+                    if (!members.isEmpty()
+                            && members.getLast().name().equals("ordinal")
+                            && (last instanceof InvokeInstruction || last instanceof ArrayLoadInstruction)) {
+                        members.removeLast();
+                    }
+                }
                 default -> {}
             }
+            last = element;
         }
-        // The hash of a switch has the names of its cases in place of these.
         members.removeIf(member -> EnumSwitches.isTable(member.name()));
-        if (hasSwitch) {
-            members.removeIf(member -> member.name().equals("ordinal"));
-        }
         members.forEach(member -> addTypes(member.descriptor(), types));
         return new OfMethod(method.flags().flagsMask(), List.copyOf(members), Set.copyOf(types), isOfRecord);
     }

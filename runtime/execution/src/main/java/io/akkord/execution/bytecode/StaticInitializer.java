@@ -24,6 +24,7 @@ import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Removes the assignments of unused fields from a static initializer. An assignment stays if it branches or uses the
@@ -32,6 +33,9 @@ import java.util.function.Predicate;
 public final class StaticInitializer implements CodeTransform {
 
     public static final String METHOD = "<clinit>()V";
+
+    private static final Pattern IMMUTABLE =
+            Pattern.compile(".|Ljava/(lang/String|nio/file/Path|math/\\w+|time/\\w+);");
 
     private final String owner;
     private final boolean isEnum;
@@ -76,6 +80,7 @@ public final class StaticInitializer implements CodeTransform {
                     && beginsWithEmptyStack
                     && field.owner().asInternalName().equals(owner)
                     && ((isEnum && name.endsWith("$VALUES"))
+                            || name.equals("$assertionsDisabled")
                             || (!isUsed.test(name) && statement.stream().allMatch(this::onlyComputes)));
             statement.add(element);
             if (isDropped) {
@@ -100,7 +105,9 @@ public final class StaticInitializer implements CodeTransform {
         return switch (element) {
             case FieldInstruction field ->
                 field.opcode() == Opcode.GETSTATIC
-                        && !isOfProgram.test(field.owner().asInternalName().replace('/', '.'));
+                        && (IMMUTABLE.matcher(field.type().stringValue()).matches()
+                                || !isOfProgram.test(
+                                        field.owner().asInternalName().replace('/', '.')));
             case InvokeInstruction call
             when call.name().equalsString("<init>")
                     && isEnum

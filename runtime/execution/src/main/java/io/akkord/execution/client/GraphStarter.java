@@ -21,6 +21,7 @@ import io.akkord.core.access.StreamOwnership;
 import io.akkord.core.graph.Conventions;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OldGraphs;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
@@ -212,8 +213,9 @@ final class GraphStarter {
             gateway.tell(id.value(), new GraphCommand.NewGraph(purpose == Purpose.CALL));
         }
         ValueEncoder encoder = encoderOf(id, values);
-        GraphSegment segment = new GraphCompiler(encoder, options).extend(graph.outputs());
-
+        GraphSegment compiled = new GraphCompiler(encoder, options).extend(graph.outputs());
+        GraphSegment segment =
+                isBoundToCode(options, compiled) ? withValueCode(compiled, encoder.valueCode()) : compiled;
         long life = incarnationOf(id);
         AtomicBoolean isWanted = new AtomicBoolean(true);
         Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
@@ -254,6 +256,20 @@ final class GraphStarter {
         return QueryLabel.current()
                 .map(label -> segment.withProgram(segment.program().forQuery(label)))
                 .orElse(segment);
+    }
+
+    /** Streams and declared operations have their own rules for deploys. */
+    private static boolean isBoundToCode(GraphOptions options, GraphSegment segment) {
+        return options.id()
+                        .filter(id -> StandingGraphs.streamOf(id.value()).isEmpty())
+                        .isPresent()
+                && segment.operationTable().stream().noneMatch(OperationSpec::isDeclared);
+    }
+
+    private static GraphSegment withValueCode(GraphSegment segment, long fingerprint) {
+        return fingerprint == 0
+                ? segment
+                : segment.withProgram(segment.program().withValueCode(fingerprint));
     }
 
     /** The id of a request to a stream says what is asked, to the guard and in the audit trail. */

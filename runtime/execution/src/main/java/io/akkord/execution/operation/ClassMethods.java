@@ -64,6 +64,10 @@ final class ClassMethods {
         return references.componentTypes();
     }
 
+    String canonicalConstructor() {
+        return references.canonicalConstructor();
+    }
+
     Set<String> staticFields() {
         return references.staticFields();
     }

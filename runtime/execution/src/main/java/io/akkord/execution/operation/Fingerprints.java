@@ -118,7 +118,11 @@ final class Fingerprints {
      * @param entersDeclared as for {@link Reach#of}
      */
     static Reach.Result reach(Class<?> type, OperationSpec spec, boolean entersDeclared) {
-        String method = spec.methodName().isEmpty() ? "" : spec.methodName() + descriptor(type, spec);
+        return reach(
+                type, spec.methodName().isEmpty() ? "" : spec.methodName() + descriptor(type, spec), entersDeclared);
+    }
+
+    static Reach.Result reach(Class<?> type, String method, boolean entersDeclared) {
         return ClassFile.isOfShell(type.getName())
                 ? Reach.of(type, method, entersDeclared)
                 : KNOWN.get(type)

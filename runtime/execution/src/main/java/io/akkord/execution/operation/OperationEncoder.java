@@ -36,14 +36,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperationEncoder implements ValueEncoder {
 
+    /** Where the tasks run. In other processes, the static fields that are no settings count too, and those of declared operations. */
+    private enum Workers {
+        OF_PROGRAM,
+        WITH_UPLOADS,
+        CHILD_PROCESSES
+    }
+
     /** Stands for the name that the compiler has given to a lambda, which changes when another one is added. */
     private static final String ANY_LAMBDA = "lambda$";
 
     private final ValueCodec codec;
     private final ProgramCode program;
 
-    /** Whether static fields that are no settings count too, and those of declared operations. */
-    private final boolean isForOtherProcess;
+    private final Workers workers;
+
+    /** The classes in the values that were encoded. */
+    private final ValueClasses valueClasses;
 
     /** By the class of an operation, because the shell's code and variables are read anew for each graph. */
     private final Map<Class<?>, OperationSpec> ofShell = new ConcurrentHashMap<>(0);
@@ -54,15 +63,26 @@ public final class OperationEncoder implements ValueEncoder {
 
     /** @param program code that the cluster has already, and that goes with the graph */
     public OperationEncoder(ValueCodec codec, ProgramCode program) {
-        this(codec, program, null);
+        this(codec, program, null, Workers.OF_PROGRAM);
     }
 
-    private OperationEncoder(ValueCodec codec, ProgramCode program, @Nullable ValueEncoder outer) {
+    private OperationEncoder(ValueCodec codec, ProgramCode program, @Nullable ValueEncoder outer, Workers workers) {
         ValueEncoder names = outer == null ? this : outer;
-        this.codec = codec.naming(
-                (function, impure) -> nameInValue(function, names.operation(function, Task.Kind.CALL), impure));
+        this.valueClasses = new ValueClasses();
+        this.codec = codec.naming(new ValueCodec.FunctionNames() {
+            @Override
+            public byte[] of(Operation present, @Nullable Snapshot snapshot, boolean impure) {
+                Operation function = snapshot == null ? present : (Operation) restore(snapshot, present);
+                return nameInValue(function, names.operation(function, Task.Kind.CALL), impure);
+            }
+
+            @Override
+            public void note(Class<?> type) {
+                valueClasses.add(type);
+            }
+        });
         this.program = program;
-        this.isForOtherProcess = outer != null;
+        this.workers = workers;
     }
 
     /** The bytes of a value are part of a named graph's content, so they must not depend on unrelated edits. */
@@ -87,7 +107,17 @@ public final class OperationEncoder implements ValueEncoder {
 
     /** For an encoder that wraps this one, and is to see the functions inside of values too. */
     public OperationEncoder within(ValueEncoder outer) {
-        return new OperationEncoder(codec, program, outer);
+        return new OperationEncoder(codec, program, outer, Workers.WITH_UPLOADS);
+    }
+
+    /** For workers that have the program's classes, but have not run its main method. */
+    public OperationEncoder forChildProcesses() {
+        return new OperationEncoder(codec, program, null, Workers.CHILD_PROCESSES);
+    }
+
+    @Override
+    public long valueCode() {
+        return valueClasses.fingerprint();
     }
 
     @Override
@@ -137,9 +167,12 @@ public final class OperationEncoder implements ValueEncoder {
         }
         if (declaration != null) {
             OperationSpec declared = declared(declaration, operation, spec);
-            return isForOtherProcess && hasCode(spec) && !conventions().checksOwnClassOnly()
-                    ? declared.withStatics(
-                            reach(operation, spec, true).map(this::staticsOf).orElse(List.of()))
+            return workers != Workers.OF_PROGRAM
+                            && hasCode(spec)
+                            && !conventions().checksOwnClassOnly()
+                    ? declared.withStatics(reach(operation, spec, true)
+                            .map(this::staticsOfDeclared)
+                            .orElse(List.of()))
                     : declared;
         }
         if (kind == Task.Kind.CALL
@@ -187,7 +220,15 @@ public final class OperationEncoder implements ValueEncoder {
 
     private List<StaticValue> staticsOf(Reach.Result reach) {
         return reach.statics().stream()
-                .flatMap(field -> field.submit(isForOtherProcess).stream())
+                .flatMap(field -> field.submit(workers != Workers.OF_PROGRAM).stream())
+                .toList();
+    }
+
+    /** They hold only for this version of the code, because a deployment may change them. */
+    private List<StaticValue> staticsOfDeclared(Reach.Result reach) {
+        return staticsOf(reach).stream()
+                .map(value -> new StaticValue(
+                        reach.versioned(value.field()), value.checksum(), workers == Workers.CHILD_PROCESSES))
                 .toList();
     }
 

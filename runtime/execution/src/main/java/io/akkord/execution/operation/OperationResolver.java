@@ -53,7 +53,7 @@ public final class OperationResolver {
      */
     public ResolvedOperation resolve(OperationSpec spec) {
         ResolvedOperation found = known.get(spec, this::find);
-        if (!spec.isDeclared()) {
+        if (!spec.isDeclared() || !spec.settings().isEmpty()) {
             requireSameStatics(spec);
         }
         return found;
@@ -70,14 +70,15 @@ public final class OperationResolver {
         }
         OperationSpec named = spec.isDeclared() ? declared.locate(spec) : spec;
         Class<?> type = methods.classOf(named);
-        for (StaticField field : Fingerprints.reach(type, Fingerprints.renamed(type, named), spec.isDeclared())
-                .statics()) {
-            if (spec.statics().stream()
-                    .anyMatch(value -> value.field().equals(field.name()) && field.differsFrom(value))) {
-                throw new IllegalStateException(
-                        "operation " + spec.displayName() + " can read the static field " + field.name()
-                                + ", which has another value in this process than in the program that submitted it."
-                                + " Static fields do not travel. Pass the value as an argument, or annotate the field with @ProcessLocal if each process is to use its own");
+        Reach.Result reach = Fingerprints.reach(type, Fingerprints.renamed(type, named), spec.isDeclared());
+        for (StaticField field : reach.statics()) {
+            String name = spec.isDeclared() ? reach.versioned(field.name()) : field.name();
+            if (spec.statics().stream().anyMatch(value -> value.field().equals(name) && field.differsFrom(value))) {
+                String message = "operation " + spec.displayName() + " can read the static field " + field.name()
+                        + ", which has another value in this process than in the program that submitted it."
+                        + " Static fields do not travel. Pass the value as an argument, or annotate the field with @ProcessLocal if each process is to use its own";
+                // A workflow that has begun waits for the correction.
+                throw spec.isDeclared() ? new OperationMissingException(message) : new IllegalStateException(message);
             }
         }
     }

@@ -40,6 +40,11 @@ final class Reach {
         long fingerprint() {
             return CodeFingerprint.ofProgram(own, reached);
         }
+
+        /** The name of a static field in this version of the code. */
+        String versioned(String field) {
+            return field + "@" + Long.toHexString(reached);
+        }
     }
 
     private record Site(Class<?> type, String member) {}
@@ -74,6 +79,9 @@ final class Reach {
     private final Set<Site> usedFields = new HashSet<>();
     private final Map<String, Long> hashes = new TreeMap<>();
 
+    /** Whether all that the operation calls has been read, so that what follows is reached only through static initializers. */
+    private boolean isInitializing;
+
     private Reach(Class<?> start, boolean entersDeclared) {
         this.start = start;
         this.entersDeclared = entersDeclared;
@@ -99,6 +107,7 @@ final class Reach {
             if (open.isEmpty()) {
                 Class<?> next = uninitialized.iterator().next();
                 uninitialized.remove(next);
+                isInitializing = true;
                 initialize(next);
             } else {
                 open.remove().run();
@@ -108,7 +117,7 @@ final class Reach {
                 method.isEmpty()
                         ? 0
                         : methodsOf(start).map(all -> all.hash(method)).orElse(0L),
-                Sha256.prefix(hashes.toString().getBytes(StandardCharsets.UTF_8)),
+                hashes.isEmpty() ? 0 : Sha256.prefix(hashes.toString().getBytes(StandardCharsets.UTF_8)),
                 usedFields.stream()
                         .flatMap(field ->
                                 StaticField.of(field.type(), field.member(), assignedFields.contains(field)).stream())
@@ -202,9 +211,9 @@ final class Reach {
                 });
             case WRITE_STATIC ->
                 declaring(owner, member.name())
-                        .filter(_ -> !isInitializer)
+                        .filter(_ -> !isInitializing)
                         .ifPresent(type -> assignedFields.add(new Site(type, member.name())));
-            case INSTANCE_FIELD -> {
+            case INSTANCE_FIELD, CLASS_LITERAL -> {
                 // A constant travels by its name, and gets its fields from the static initializer.
                 if (owner.isEnum()) {
                     readConstants(owner);
@@ -265,6 +274,10 @@ final class Reach {
                     .filter(parent -> !isOfProgram(parent))
                     .flatMap(parent -> OVERRIDABLE.get(parent).stream())
                     .forEach(method -> call(type, method, type.isSealed()));
+            if (type.isRecord()) {
+                // A decoder calls the constructor.
+                methodsOf(type).ifPresent(all -> visit(type, all.canonicalConstructor()));
+            }
             List.copyOf(virtualCalls).stream()
                     .filter(call -> call.type().isAssignableFrom(type))
                     .forEach(call -> enter(type, call.member()));

@@ -15,6 +15,7 @@ import java.lang.ref.WeakReference;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,10 +30,23 @@ public final class Snapshots implements Snapshot.Taker {
 
     private static final Set<Class<?>> SCALARS = Set.of(String.class, Integer.class, Long.class, Double.class);
 
+    /** After so many equal comparisons, and so many bytes, the values of one function object are compared only at the submission. */
+    private static final int MIN_COMPARISONS = 32;
+
+    private static final long MIN_COMPARED_BYTES = 64 << 20;
+
     private static final ClassValue<Boolean> IS_OF_LIBRARY = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
             return StableNames.isOfLibrary(type);
+        }
+    };
+
+    /** A generic record, such as a pair, holds the user's objects. */
+    private static final ClassValue<Boolean> IS_OWNED_BY_LIBRARY = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return IS_OF_LIBRARY.get(type) && !(type.isRecord() && type.getTypeParameters().length > 0);
         }
     };
 
@@ -54,7 +68,7 @@ public final class Snapshots implements Snapshot.Taker {
     private static final StackWalker CALLERS = StackWalker.getInstance(
             Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.DROP_METHOD_INFO), 8);
 
-    private static final ThreadLocal<Recent<FrozenValue>> LARGE_VALUES = ThreadLocal.withInitial(Recent::new);
+    private static final LargeValues LARGE_VALUES = new LargeValues();
     private static final ThreadLocal<Recent<OfCaptured>> OPERATIONS = ThreadLocal.withInitial(Recent::new);
 
     private static volatile WeakReference<ValueCodec> latest = new WeakReference<>(null);
@@ -79,13 +93,27 @@ public final class Snapshots implements Snapshot.Taker {
         /** By the position of the captured value, or only that of a record that is the function. */
         final @Nullable FrozenValue[] states;
 
-        /** Whether further tasks have taken it without a comparison, which would read a large value for each of them. */
+        /** How many further tasks have found the values unchanged. */
+        int comparisons;
+
+        /** Whether tasks have taken it without a comparison, which would read a large value for each of them. */
         volatile boolean isShared;
 
         volatile boolean isSubmitted;
 
         OfCaptured(@Nullable FrozenValue[] states) {
             this.states = states;
+        }
+
+        boolean isTrusted() {
+            return !isSubmitted
+                    && comparisons >= MIN_COMPARISONS
+                    && comparisons
+                                    * Stream.of(states)
+                                            .filter(Objects::nonNull)
+                                            .mapToLong(FrozenValue::size)
+                                            .sum()
+                            >= MIN_COMPARED_BYTES;
         }
     }
 
@@ -109,12 +137,12 @@ public final class Snapshots implements Snapshot.Taker {
     }
 
     private static boolean isMutable(Object value) {
-        return !IS_OF_LIBRARY.get(value.getClass()) && !Immutability.of(value);
+        return !IS_OWNED_BY_LIBRARY.get(value.getClass()) && !Immutability.of(value);
     }
 
     private static @Nullable FrozenValue freeze(Object value) {
         try {
-            FrozenValue state = LARGE_VALUES.get().find(value);
+            FrozenValue state = LARGE_VALUES.find(value);
             if (state != null && state.matches(value)) {
                 return state;
             }
@@ -124,7 +152,7 @@ public final class Snapshots implements Snapshot.Taker {
             }
             state = new FrozenValue(value, codec);
             if (state.isLarge()) {
-                LARGE_VALUES.get().add(value, state);
+                LARGE_VALUES.add(value, state);
             }
             return state;
         } catch (RuntimeException _) {
@@ -143,7 +171,7 @@ public final class Snapshots implements Snapshot.Taker {
         if (known == IMMUTABLE) {
             return null;
         }
-        if (known != null && !known.isSubmitted) {
+        if (known != null && known.isTrusted()) {
             known.isShared = true;
             return known;
         }
@@ -157,6 +185,10 @@ public final class Snapshots implements Snapshot.Taker {
             states[i] = state;
             isAny |= state != null;
             isLarge |= state != null && state.isLarge();
+        }
+        if (known != null && !known.isSubmitted && Arrays.equals(known.states, states)) {
+            known.comparisons++;
+            return known;
         }
         OfCaptured snapshot = isAny ? new OfCaptured(states) : IMMUTABLE;
         if (isLarge || !isAny) {

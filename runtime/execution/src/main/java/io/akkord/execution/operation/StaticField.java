@@ -9,6 +9,7 @@ import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.bytecode.ClassFile;
 import io.akkord.execution.value.Immutability;
 import io.akkord.execution.value.ValueCodec;
+import java.io.File;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
@@ -48,7 +49,7 @@ final class StaticField {
     private StaticField(Field field, boolean isAssigned) {
         this.field = field;
         this.name = field.getDeclaringClass().getName() + "." + field.getName();
-        this.isSetting = !isAssigned && !Modifier.isVolatile(field.getModifiers());
+        this.isSetting = !isAssigned;
         this.isOfShell = ClassFile.isOfShell(name);
         this.submitted = SUBMITTED
                 .get(field.getDeclaringClass())
@@ -105,7 +106,14 @@ final class StaticField {
 
     /** Whether this process has another value than the client. A client's own process reads whatever it has set since. */
     boolean differsFrom(StaticValue client) {
-        return !submitted.contains(client.checksum()) && !read().checksum().equals(OptionalInt.of(client.checksum()));
+        if (submitted.contains(client.checksum())) {
+            return false;
+        }
+        OptionalInt own = read().checksum();
+        // A pool or a client may exist only on the workers.
+        return own.isPresent()
+                ? own.getAsInt() != client.checksum()
+                : !checksum(null).equals(OptionalInt.of(client.checksum()));
     }
 
     private Reading read() {
@@ -126,15 +134,13 @@ final class StaticField {
 
     /** All variables of a shell travel to workers, so they belong to the work. */
     private boolean isPlain(@Nullable Object value) {
-        return value == null
-                ? field.getType() == String.class || Number.class.isAssignableFrom(field.getType())
-                : isOfShell || value instanceof Path || Immutability.of(value);
+        return isOfShell || value instanceof Path || value instanceof File || Immutability.of(value);
     }
 
     /** It has only 32 bits, so it says little about a secret. */
     private OptionalInt checksum(@Nullable Object value) {
         try {
-            byte[] encoded = CODEC.encodeKey(value instanceof Path path ? path.toString() : value);
+            byte[] encoded = CODEC.encodeKey(value instanceof Path || value instanceof File ? value.toString() : value);
             return OptionalInt.of((int)
                     Sha256.prefix(new PackedWriter().text(name).bytes(encoded).toBytes()));
         } catch (OperationRefusedException _) {

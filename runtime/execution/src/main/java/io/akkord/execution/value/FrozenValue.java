@@ -2,6 +2,7 @@ package io.akkord.execution.value;
 
 import io.akkord.api.OperationRefusedException;
 import java.util.Arrays;
+import java.util.ConcurrentModificationException;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,10 @@ public final class FrozenValue {
         return small == null;
     }
 
+    public long size() {
+        return small != null ? small.length : Objects.requireNonNull(digest).size();
+    }
+
     /** Whether the value has this state. */
     public boolean matches(Object value) {
         try {
@@ -36,7 +41,8 @@ public final class FrozenValue {
             }
             Optional<byte[]> present = codec.encodeWithoutBlobs(value, MAX_SMALL_BYTES);
             return present.isPresent() && Arrays.equals(present.get(), small);
-        } catch (OperationRefusedException _) {
+        } catch (OperationRefusedException | ConcurrentModificationException _) {
+            // The second is thrown by a view of a list that has changed.
             return false;
         }
     }
@@ -47,5 +53,17 @@ public final class FrozenValue {
                 small == null
                         ? classes.decodeOwn(Objects.requireNonNull(large).duplicate())
                         : classes.decodeOwn(small));
+    }
+
+    /** Two states of a large value are equal only if they are one object. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other
+                || (small != null && other instanceof FrozenValue that && Arrays.equals(small, that.small));
+    }
+
+    @Override
+    public int hashCode() {
+        return small != null ? Arrays.hashCode(small) : Objects.hashCode(digest);
     }
 }

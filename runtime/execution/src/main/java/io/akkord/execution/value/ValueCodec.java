@@ -3,6 +3,7 @@ package io.akkord.execution.value;
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.internal.OldData;
+import io.akkord.api.internal.Snapshot;
 import io.akkord.core.graph.Conventions;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
@@ -111,11 +112,13 @@ public final class ValueCodec {
     }
 
     /** Encodes the functions that values contain in a {@link io.akkord.api.Portable}. */
-    @FunctionalInterface
     public interface FunctionNames {
 
         /** @throws OperationRefusedException if the function cannot be sent, or if it is pure and calls a step */
-        byte[] of(Operation function, boolean impure);
+        byte[] of(Operation function, @Nullable Snapshot snapshot, boolean impure);
+
+        /** Is told of the class of each record, enum constant and object of fields. */
+        void note(Class<?> type);
     }
 
     /** A codec whose {@code encode} also takes a {@link io.akkord.api.Portable} that has not travelled yet. */

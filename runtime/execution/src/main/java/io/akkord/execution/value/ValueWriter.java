@@ -215,6 +215,7 @@ final class ValueWriter extends ByteWriter {
         own.isStrict = isStrict;
         own.depth = depth;
         own.refused = refused;
+        own.naming = naming;
         Forms.write(own, value);
         own.finish();
         own.requireWithinLimit();
@@ -255,7 +256,7 @@ final class ValueWriter extends ByteWriter {
             if (naming == null) {
                 throw new Unencodable("a function can be encoded only when a graph is submitted; pass it as a literal");
             }
-            return naming.of(unnamed, ApiAccess.INSTANCE.isImpure(function));
+            return naming.of(unnamed, ApiAccess.INSTANCE.snapshot(function), ApiAccess.INSTANCE.isImpure(function));
         });
         unsigned(name.length);
         raw(name);
@@ -266,6 +267,9 @@ final class ValueWriter extends ByteWriter {
         if (isNew(type)) {
             if (stateClasses != null) {
                 stateClasses.add(type);
+            }
+            if (naming != null) {
+                naming.note(type);
             }
             raw(described);
         }

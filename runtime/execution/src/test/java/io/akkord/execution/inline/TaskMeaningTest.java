@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.GraphHandle;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Operation0;
 import io.akkord.api.Operation1;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Saga;
@@ -175,19 +176,41 @@ class TaskMeaningTest {
     }
 
     @Test
-    void oneFunctionWhoseLargeCapturedValueChangesBetweenItsTasksIsRefused() {
+    void oneFunctionHasInEachTaskTheLargeCapturedValueThatItHadThen() {
         int[] large = new int[10_000];
+        Operation0<Integer> total = () -> sum(large);
+        List<Task<Integer>> tasks = new ArrayList<>();
+        for (int step = 0; step < 4; step++) {
+            large[0] = step;
+            tasks.add(Task.call(total));
+            large[0] = 0;
+        }
+        large[1] = 9;
+
+        assertThat(session.compute(tasks)).containsExactly(0, 1, 2, 3);
+    }
+
+    @Test
+    void aFunctionWhoseLargeCapturedValueChangesAfterManyTasksHaveSharedItIsRefused() {
+        int[] large = new int[500_000];
         Operation1<Integer, Integer> lookUp = index -> large[index];
-        List<Task<Integer>> tasks = IntStream.range(0, 3)
-                .mapToObj(index -> {
-                    large[index] = 1;
-                    return Task.call(lookUp, index);
-                })
+        List<Task<Integer>> tasks = IntStream.range(0, 50)
+                .mapToObj(index -> Task.call(lookUp, index))
                 .toList();
+        large[0] = 1;
 
         assertThatThrownBy(() -> session.compute(tasks))
                 .isInstanceOf(OperationRefusedException.class)
                 .hasMessageContaining("pass it as an argument");
+    }
+
+    @Test
+    void aViewOfAListOutlivesTheList() {
+        List<Integer> batch = new ArrayList<>(List.of(1, 2));
+        Task<Integer> size = Task.call((List<Integer> values) -> values.size(), batch.subList(0, 1));
+        batch.clear();
+
+        assertThat(session.compute(size)).isOne();
     }
 
     private static void book(List<String> items) {}

@@ -20,6 +20,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a name and a worker notice of other code and of other values in static fields. */
 class SamenessTest {
@@ -91,6 +93,30 @@ class SamenessTest {
             assertThat(compute(session, mended, "step"))
                     .as("a declared step has its own rules")
                     .isEqualTo(1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "record Sale(int cents) { Sale { cents *= EDIT; } } static Object run() { return Task.call((Object type) -> Sale.class.getName(), 0); }",
+                "record Item(int n) implements Comparable<Item> { public int compareTo(Item o) { return n * EDIT; } } static Object run() { var items = List.of(new Item(1)); return Task.call(() -> Collections.max(items).hashCode()); }",
+                "record Scale() implements IntUnaryOperator { public int applyAsInt(int n) { return n * EDIT; } } static int use(IntUnaryOperator f) { return f.applyAsInt(1); } static Object run() { return Task.call(Shop::use, new Scale()); }",
+                "enum Color { RED, C_EDIT } static Object run() { return Task.call(() -> EnumSet.allOf(Color.class).toString()); }",
+                "static Long since; static Object run() { since = EDIT == 1 ? null : 5L; return Task.call(() -> String.valueOf(since)); }",
+                "static volatile int rate; static Object run() { rate = EDIT; return Task.call(() -> rate); }",
+                "static int rate; static { defaults(); } static void defaults() { rate = 7; } static Object run() { rate = EDIT; return Task.call(() -> rate); }"
+            })
+    void aNameIsRefusedAfterAnEditThatItsOperationDoesNotCallDirectly(String members) throws Exception {
+        String source =
+                "public class Shop { " + members + " public static Task<?> task() { return (Task<?>) run(); } }";
+        Class<?> first = builds.compile(directory, source.replace("EDIT", "1"));
+        Class<?> second = builds.compile(directory, source.replace("EDIT", "2"));
+        try (Session session = new InlineSession(first.getClassLoader())) {
+            compute(session, first, "task");
+            compute(session, builds.reload(first), "task");
+
+            assertThatThrownBy(() -> compute(session, second, "task")).hasMessageContaining("the name is already used");
         }
     }
 

@@ -45,6 +45,11 @@ public interface ValueEncoder {
         return Conventions.DEFAULT;
     }
 
+    /** Returns a fingerprint of the code that comes with the classes of the values so far, or 0 if none does. */
+    default long valueCode() {
+        return 0;
+    }
+
     /** Returns the value of a literal, or an operation, as it was when the snapshot was taken: the same object if it is unchanged. */
     default Object restore(Snapshot snapshot, Object present) {
         return present;

@@ -73,7 +73,7 @@ public final class StatusReport {
     }
 
     private static String workOf(GraphSegment run) {
-        return Long.toHexString(SubmissionHash.of(run).byInstructions() ^ CodeComparison.hash(run.operationTable()));
+        return Long.toHexString(SubmissionHash.of(run).byInstructions() ^ CodeComparison.hash(run));
     }
 
     private static Attributes attributes(GraphView state) {
