@@ -64,6 +64,6 @@ public final class FrozenValue {
 
     @Override
     public int hashCode() {
-        return small != null ? Arrays.hashCode(small) : Objects.hashCode(digest);
+        return Arrays.hashCode(small);
     }
 }
