@@ -94,10 +94,10 @@ class LauncherTest {
     @Test
     void aSourceThatIsSavedWhileABuildRunsIsBuiltNext() throws Exception {
         maven();
-        age(Files.writeString(directory.resolve("saved"), ""), -50);
-        age(Files.writeString(directory.resolve("written"), ""), -100);
+        age(Files.writeString(directory.resolve("saved"), ""), 50);
+        age(Files.writeString(directory.resolve("written"), ""), 100);
         String afterwards =
-                "; echo 'class A {}' >actors/src/main/java/A.java; touch -r ../saved actors/engine/src/main/java/A.java"
+                "; echo 'class A {}' >actors/src/main/java/A.java; touch -r ../saved actors/src/main/java/A.java"
                         + "; touch -r ../written samples/target/akkord-samples-1.jar\n";
         Files.writeString(
                 bin.resolve("mvn"), Files.readString(bin.resolve("mvn")).strip() + afterwards);
