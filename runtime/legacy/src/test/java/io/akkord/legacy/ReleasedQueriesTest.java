@@ -3,8 +3,10 @@ package io.akkord.legacy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.ValueComparison;
 import io.akkord.core.supervisor.state.SubmissionHash;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.operation.SubmittedValues;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.table.internal.scan.Selection;
 import io.akkord.table.internal.stage.Input;
@@ -85,5 +87,16 @@ class ReleasedQueriesTest {
                 new Stage.Estimate(10, 40));
 
         assertThat(stage.fingerprint()).isEqualTo("dc432bbe-e021-3b6d-9eb3-74a9a8723206");
+    }
+
+    @Test
+    void aQueryOfTheReleaseIsRecognizedAlthoughItsFunctionHasAnotherName() {
+        ValueComparison values = new SubmittedValues();
+        byte[] stored = CODEC.encode("select java_4db525b188403e4ec042eda3(id) from t");
+
+        assertThat(values.isAsStored(stored, CODEC.encode("select java_17bcde3176d334f11f97e319(id) from t")))
+                .isTrue();
+        assertThat(values.isAsStored(stored, CODEC.encode("select java_17bcde3176d334f11f97e319(no) from t")))
+                .isFalse();
     }
 }

@@ -149,7 +149,8 @@ public final class SegmentComparison {
 
     private boolean isSameValue(byte[] before, byte[] now) {
         return Arrays.equals(LayoutHeader.strip(before), LayoutHeader.strip(now))
-                || values.haveSameContent(before, now);
+                || values.haveSameContent(before, now)
+                || (known.program().conventions().storedBy().isPresent() && values.isAsStored(before, now));
     }
 
     private boolean isSameOptions(int i) {

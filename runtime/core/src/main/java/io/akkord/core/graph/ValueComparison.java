@@ -14,4 +14,9 @@ public interface ValueComparison {
     default Optional<String> causeOfDifference(GraphSegment earlier, GraphSegment later) {
         return Optional.empty();
     }
+
+    /** Whether a value of a graph that an earlier release has stored equals one that was encoded for that graph now. */
+    default boolean isAsStored(byte[] stored, byte[] now) {
+        return false;
+    }
 }

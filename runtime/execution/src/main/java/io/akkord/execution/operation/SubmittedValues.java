@@ -2,6 +2,7 @@ package io.akkord.execution.operation;
 
 import io.akkord.api.Portable;
 import io.akkord.api.internal.ApiAccess;
+import io.akkord.api.internal.OldData;
 import io.akkord.api.internal.bytes.PackedReader;
 import io.akkord.core.graph.CapturedValues;
 import io.akkord.core.graph.GraphSegment;
@@ -9,11 +10,14 @@ import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.TableCodec;
 import io.akkord.core.graph.ValueComparison;
+import io.akkord.core.packed.LayoutHeader;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
+import io.akkord.execution.value.OldValues;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.layout.Classless;
 import io.akkord.execution.value.type.UndecodableException;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,6 +40,15 @@ public final class SubmittedValues implements ValueComparison {
     @Override
     public boolean haveSameContent(byte[] earlier, byte[] later) {
         return ValueCodec.haveSameContent(earlier, later);
+    }
+
+    @Override
+    public boolean isAsStored(byte[] stored, byte[] now) {
+        return OldData.find(OldValues.class)
+                .filter(old -> Arrays.equals(
+                        old.withoutDerivedNames(LayoutHeader.strip(stored)),
+                        old.withoutDerivedNames(LayoutHeader.strip(now))))
+                .isPresent();
     }
 
     @Override

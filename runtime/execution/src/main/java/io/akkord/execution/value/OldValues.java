@@ -44,4 +44,7 @@ public interface OldValues {
 
     /** Returns a task as the releases have submitted it, which had several operations for some calls with literals. */
     Task<?> asSubmitted(Task<?> task);
+
+    /** Returns an encoded value without the names that each release derives in its own way from the rest of it. */
+    byte[] withoutDerivedNames(byte[] value);
 }

@@ -6,10 +6,12 @@ import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.OldValues;
 import io.akkord.execution.value.layout.Members;
 import io.akkord.legacy.Release;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The service through which the codec reads and hashes the values of earlier releases. */
@@ -33,6 +35,8 @@ public final class EarlierValues implements OldValues {
             Map.entry("io.akkord.learn.prepare.fitted.Indicators#of", "ofAny"),
             Map.entry("io.akkord.learn.prepare.fitted.CategoryCodes#of", "ofAny"),
             Map.entry("io.akkord.table.internal.convert.ArrayRows#stored", "storedWithNaN"));
+
+    private static final Pattern FUNCTION_NAME = Pattern.compile("java_\\p{XDigit}{24}");
 
     @Override
     public Optional<Object> read(String className, int shape, Supplier<@Nullable Object> next, Records records) {
@@ -122,5 +126,14 @@ public final class EarlierValues implements OldValues {
             case "io.akkord.learn.tree.internal.rows.Footprint" -> LearnRecords.asSharding(task);
             default -> task;
         };
+    }
+
+    /** A table's function is named by a hash of its fingerprint. The function itself stands beside that name. */
+    @Override
+    public byte[] withoutDerivedNames(byte[] value) {
+        return FUNCTION_NAME
+                .matcher(new String(value, StandardCharsets.ISO_8859_1))
+                .replaceAll("java")
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 }
