@@ -94,8 +94,8 @@ class LauncherTest {
     @Test
     void aSourceThatIsSavedWhileABuildRunsIsBuiltNext() throws Exception {
         maven();
-        age(Files.writeString(directory.resolve("saved"), ""), 50);
-        age(Files.writeString(directory.resolve("written"), ""), 100);
+        age(Files.writeString(directory.resolve("saved"), ""), -50);
+        age(Files.writeString(directory.resolve("written"), ""), -100);
         String afterwards =
                 "; echo 'class A {}' >actors/src/main/java/A.java; touch -r ../saved actors/src/main/java/A.java"
                         + "; touch -r ../written samples/target/akkord-samples-1.jar\n";
