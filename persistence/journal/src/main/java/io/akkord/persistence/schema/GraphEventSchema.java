@@ -2,6 +2,7 @@ package io.akkord.persistence.schema;
 
 import io.akkord.api.internal.OldData;
 import io.akkord.core.supervisor.event.GraphEvent;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The journal of one graph: every {@link GraphEvent} under its own type name.
@@ -12,14 +13,22 @@ import io.akkord.core.supervisor.event.GraphEvent;
  */
 public final class GraphEventSchema {
 
-    public static final EventSchema<GraphEvent> INSTANCE = withCommonEvents(new SchemaTable<>(() -> Complete.TABLE));
+    public static final EventSchema<GraphEvent> INSTANCE =
+            withCommonEvents(new SchemaTable<>(GraphEventSchema::completeOnce));
 
-    /** A program starts sooner if the other events are loaded on first use. */
-    private static final class Complete {
-        static final SchemaTable<GraphEvent> TABLE = complete();
-    }
+    /** A program starts sooner if the other events are loaded on first use. A holder class would stay unusable if the heap were full then. */
+    private static volatile @Nullable SchemaTable<GraphEvent> complete;
 
     private GraphEventSchema() {}
+
+    private static SchemaTable<GraphEvent> completeOnce() {
+        SchemaTable<GraphEvent> table = complete;
+        if (table == null) {
+            table = complete();
+            complete = table;
+        }
+        return table;
+    }
 
     private static SchemaTable<GraphEvent> withCommonEvents(SchemaTable<GraphEvent> table) {
         GraphFactsV1.addTo(table);
