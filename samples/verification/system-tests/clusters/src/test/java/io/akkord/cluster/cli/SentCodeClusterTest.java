@@ -93,7 +93,7 @@ class SentCodeClusterTest {
             Path changed = jar("new");
             submit(old, "one");
             submit(changed, "two");
-            submit(changed, "one");
+            assertThat(submitting(changed, "one").err()).contains("the code of Travelling.first");
             cluster.killAll();
             Files.delete(old);
             Files.delete(changed);
@@ -214,6 +214,11 @@ class SentCodeClusterTest {
     }
 
     private static void submit(Path jar, String graph) {
+        CommandRun run = submitting(jar, graph);
+        assertThat(run.code()).as(run.err()).isZero();
+    }
+
+    private static CommandRun submitting(Path jar, String graph) {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         CommandRun run = CommandRun.of(
                 ClusterClient::connect,
@@ -225,7 +230,7 @@ class SentCodeClusterTest {
                 graph,
                 directory.resolve(graph).toString());
         Thread.currentThread().setContextClassLoader(before);
-        assertThat(run.code()).as(run.err()).isZero();
+        return run;
     }
 
     private static Object result(String graph) throws Exception {
