@@ -217,6 +217,24 @@ class NamedJobsTest extends WithTables {
         assertThat(output()).containsExactly("7");
     }
 
+    @Test
+    void aJobThatWasCutShortFinishesWithTheFilesThatItHadListed() {
+        put("in/a.csv", "amount\n10\n");
+        Table job = input().named("job");
+        assertThat(job.write()
+                        .overwrite()
+                        .task(OutputFormat.PARQUET, at("out"))
+                        .options()
+                        .effect())
+                .isTrue();
+        put("in/b.csv", "amount\n20\n");
+
+        load(job);
+
+        assertThat(output()).containsExactly("10");
+        assertOutdated(() -> load(job), "b.csv is new");
+    }
+
     private void overwriteOften() {
         for (int i = 0; i < 10; i++) {
             load(jobs.of(List.of(new Amount(7))));

@@ -2,6 +2,7 @@ package io.akkord.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.api.GraphRejectedException;
 import io.akkord.storage.Storage;
 import io.akkord.table.JavaFunction;
 import io.akkord.table.Row;
@@ -47,11 +48,16 @@ final class LakePrograms {
         });
         Table table = tables.delta(folder.toString());
 
-        List<Row> total = tables.sql("SELECT sum({1}(n))::BIGINT FROM {0}", table, held)
-                .named(run.name())
-                .rows();
-
-        assertThat(total.get(0).values()).containsExactly(90L);
+        try {
+            List<Row> total = tables.sql("SELECT sum({1}(n))::BIGINT FROM {0}", table, held)
+                    .named(run.name())
+                    .rows();
+            assertThat(total.get(0).values()).containsExactly(90L);
+        } catch (GraphRejectedException outdated) {
+            // The restarted cluster may finish the job before the program asks for it again.
+            assertThat(run.isRestart()).isTrue();
+            assertThat(outdated).hasMessageContaining("b.parquet is gone");
+        }
         assertThat(table.count()).isEqualTo(10);
     }
 

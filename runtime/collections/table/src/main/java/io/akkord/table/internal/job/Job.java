@@ -29,6 +29,9 @@ public final class Job<R> {
     private boolean hasRerun;
     private boolean hasFoundCommit;
 
+    /** Whether this call completes a job that was cut short. That keeps its inputs, like a job whose inputs change while it runs. */
+    private boolean isFinishing;
+
     private Job(Runner runner, Action<R> action) {
         this.runner = runner;
         this.action = action;
@@ -91,6 +94,7 @@ public final class Job<R> {
     }
 
     private R call() {
+        isFinishing = attempt.isResumed() && attempt.state() != State.COMPLETED;
         if (attempt.isResumed() && hasFailed()) {
             attempt = attempt.retry();
         }
@@ -199,8 +203,8 @@ public final class Job<R> {
         List<String> changes = new ArrayList<>();
         try {
             changes.addAll(action.lostOutput(attempt, result));
-            for (Inputs inputs : origin.inputs()) {
-                changes.addAll(inputs.changes());
+            if (!isFinishing || mayRerun()) {
+                origin.inputs().forEach(inputs -> changes.addAll(inputs.changes()));
             }
         } catch (TableException unknown) {
             if (mayRerun() || NamedGraphs.isCancellation(unknown)) {
