@@ -138,11 +138,13 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
         for (GraphId run : runs) {
             stale = stale.thenCompose(found -> gateway.ask(run.value(), GraphCommand.GetStatus::new)
                     .thenApply(reply -> {
-                        if (reply instanceof ClientReply.Status known
-                                && known.status()
-                                        .attribute(AttributeKeys.WORK)
-                                        .filter(own -> !work.equals(Optional.of(own)))
-                                        .isPresent()) {
+                        if (!(reply instanceof ClientReply.Status known)) {
+                            throw ResultFetcher.exception(reply);
+                        }
+                        if (known.status()
+                                .attribute(AttributeKeys.WORK)
+                                .filter(own -> !work.equals(Optional.of(own)))
+                                .isPresent()) {
                             found.add(run);
                         }
                         return found;
