@@ -64,6 +64,9 @@ public sealed interface ToWorker
     /** A client, an effect, or whoever reads an impure result waits until the completion is recorded. */
     byte FLAG_AWAITED = 8;
 
+    /** The task runs again, and its result is given to nobody before the supervisor has found it equal to the lost one. */
+    byte FLAG_COMPARED = 16;
+
     /**
      * First on every link: which worker the receiver is in this graph. The answer is {@link ToSupervisor.Inventory}, unless
      * {@code anew}.

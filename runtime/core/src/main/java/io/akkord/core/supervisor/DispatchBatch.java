@@ -130,8 +130,10 @@ final class DispatchBatch {
                 || isContested.test(task)
                 || state.options().durability() == Durability.CHECKPOINTED
                 || (state.options().durability() == Durability.CHECKPOINTED_BY_COST && stores.isWorthStoring(task));
+        boolean compared = Recomputation.isCompared(state, task);
         return (byte) ((durable ? ToWorker.FLAG_DURABLE : 0)
-                | (awaited || state.graph().exchanges().contains(task) ? ToWorker.FLAG_AWAITED : 0)
+                | (compared ? ToWorker.FLAG_COMPARED : 0)
+                | (awaited || compared || state.graph().exchanges().contains(task) ? ToWorker.FLAG_AWAITED : 0)
                 | (options.impure() ? ToWorker.FLAG_IMPURE : 0)
                 | (Quarantine.isLastChance(state, settings, task) ? ToWorker.FLAG_ALONE : 0));
     }

@@ -2,8 +2,6 @@ package io.akkord.core.supervisor;
 
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
-import io.akkord.core.graph.CompiledGraph;
-import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
@@ -236,7 +234,8 @@ final class TaskReports {
         if (state.isHolder(task, completion.worker())) {
             acknowledge(task, completion.worker());
         } else if (tasks.isRerun(task)) {
-            if (completion.columns().digests()[completion.row()] != tasks.digest(task) && mayBeMixed(task)) {
+            if (completion.columns().digests()[completion.row()] != tasks.digest(task)
+                    && Recomputation.isCompared(state, task)) {
                 failAsDifferent(completion);
                 return;
             }
@@ -262,18 +261,6 @@ final class TaskReports {
         if (open != null && open.isFull()) {
             close();
         }
-    }
-
-    /** A second result does no harm if only one task can have read the first, and that either reads the second or is compared in its turn. */
-    private boolean mayBeMixed(int task) {
-        CompiledGraph graph = state.graph();
-        int edge = graph.firstDependent(task);
-        if (!graph.mustRepeatResult(task) || edge < 0 || graph.nextDependent(edge) >= 0 || graph.isOutput(task)) {
-            return graph.mustRepeatResult(task);
-        }
-        int reader = graph.dependent(edge);
-        return graph.operation(reader).kind() == OperationSpec.Kind.EXCHANGE
-                || (tasks.isRecorded(reader) && !graph.mustRepeatResult(reader));
     }
 
     private void failAsDifferent(Completion completion) {

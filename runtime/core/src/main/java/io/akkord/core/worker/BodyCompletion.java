@@ -48,10 +48,10 @@ final class BodyCompletion {
         WorkerGraph graph = row.graph;
         LocalTask local = Objects.requireNonNull(row.local);
         graph.removeRow(local);
-        local.hold(outcome.size(), false, row.isImpure());
+        local.hold(outcome.size(), false, row.isWithheld());
         unrecorded.add(graph, local, row.attempt, outcome);
         inputs.done(graph, row);
-        if (!row.isImpure()) {
+        if (!row.isWithheld()) {
             publish(graph, local);
         }
     }

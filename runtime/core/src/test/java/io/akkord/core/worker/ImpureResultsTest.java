@@ -156,6 +156,18 @@ class ImpureResultsTest {
     }
 
     @Test
+    void aRecomputedResultIsReadOnlyOnceTheSupervisorHasComparedIt() {
+        worker.dispatch(MADE_TWICE, ToWorker.FLAG_COMPARED);
+        dispatchReader(0);
+        worker.finish(MADE_TWICE);
+        assertThat(worker.started).isEmpty();
+
+        worker.received(new ToWorker.Recorded(new int[] {MADE_TWICE}));
+
+        assertThat(worker.startedTasks()).containsExactly(READER);
+    }
+
+    @Test
     void itIsAskedForAgainIfTheResultMadeHereIsNotTheRecordedOne() {
         dispatchImpure();
         dispatchReader(0);

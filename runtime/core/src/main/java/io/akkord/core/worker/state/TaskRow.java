@@ -257,6 +257,10 @@ public final class TaskRow {
     }
 
     /** Whether its result reaches others only once its completion is recorded. */
+    public boolean isWithheld() {
+        return (flags & (ToWorker.FLAG_IMPURE | ToWorker.FLAG_COMPARED)) != 0;
+    }
+
     public boolean isImpure() {
         return (flags & ToWorker.FLAG_IMPURE) != 0;
     }

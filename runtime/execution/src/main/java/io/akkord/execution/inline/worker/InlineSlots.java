@@ -51,7 +51,7 @@ final class InlineSlots extends WorkerEffects {
 
     /** The pure tasks of a large graph share their commits, as on a real worker. */
     boolean mayDeferReport(TaskRow done) {
-        return !done.isImpure()
+        return !done.isWithheld()
                 && !done.mustBeDurable()
                 && worker.core().hasSingle()
                 && process.loop().isTimingFree()
