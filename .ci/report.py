@@ -1,4 +1,4 @@
-"""Prints the slowest test classes of the Surefire reports in a checkout. Fails if a test was skipped, or if none has run."""
+"""Prints the slowest test classes and the failures of the Surefire reports. Fails also if a test was skipped, or if none has run."""
 
 import subprocess
 import sys
@@ -6,6 +6,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 SLOWEST = 20
+MAX_CAUSE_LENGTH = 300
 
 
 def reports() -> list[ElementTree.Element]:
@@ -27,6 +28,10 @@ def main() -> int:
     tests = [test for report in classes for test in report.iter("testcase")]
     skipped = [(test, skip) for test in tests for skip in test.iter("skipped")]
     failed = [test for test in tests if test.find("failure") is not None or test.find("error") is not None]
+    for test in failed:
+        problem = next(child for child in test if child.tag in ("failure", "error"))
+        cause = " ".join((problem.get("message") or problem.get("type") or "").split())[:MAX_CAUSE_LENGTH]
+        print(f"FAILED: {test.get('classname')} {test.get('name')}: {cause}")
     for test, skip in skipped:
         reason = (skip.get("message") or skip.text or "no reason is given").strip().partition("\n")[0]
         print(f"SKIPPED: {test.get('classname')} {test.get('name')}: {reason}")
