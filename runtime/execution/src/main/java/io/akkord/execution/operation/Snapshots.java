@@ -157,6 +157,14 @@ public final class Snapshots implements Snapshot.Taker {
             return state;
         } catch (RuntimeException _) {
             // The submission refuses the value with its path, unless only its session knows how to encode it.
+            return freezeHashCode(value);
+        }
+    }
+
+    private static @Nullable FrozenValue freezeHashCode(Object value) {
+        try {
+            return FrozenValue.ofHashCode(value);
+        } catch (RuntimeException | StackOverflowError cyclic) {
             return null;
         }
     }

@@ -55,6 +55,16 @@ class TaskMeaningTest {
                 .doesNotHaveDuplicates();
     }
 
+    @Test
+    void anArgumentThatCouldNotBeSerializedWhenItsTaskWasBuiltMustNotChange() {
+        List<Object> values = new ArrayList<>(List.of(Thread.currentThread()));
+        Task<Integer> size = Task.call(List::size, values);
+        values.clear();
+
+        assertThatThrownBy(() -> session.compute(size))
+                .hasMessageContainingAll("has changed since its task was built", "a copy");
+    }
+
     private static Task<Integer> fibonacci(int n) {
         return n < 2
                 ? Task.literal(n)
