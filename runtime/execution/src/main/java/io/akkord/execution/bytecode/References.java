@@ -40,8 +40,11 @@ public final class References {
         CALL,
         VIRTUAL_CALL,
         READ_STATIC,
+        /** A read of a static field that leaves the object in it as it is. */
+        QUERY_STATIC,
         WRITE_STATIC,
-        INSTANCE_FIELD,
+        READ_FIELD,
+        WRITE_FIELD,
         CLASS_LITERAL
     }
 
@@ -126,9 +129,10 @@ public final class References {
                 && code.stream().filter(Instruction.class::isInstance).count()
                         == 3L * method.methodTypeSymbol().parameterCount() + 3;
         CodeElement last = null;
-        for (CodeElement element : code) {
+        for (int index = 0; index < code.size(); index++) {
+            CodeElement element = code.get(index);
             switch (element) {
-                case FieldInstruction field -> members.add(reference(kindOf(field), field.field(), false));
+                case FieldInstruction field -> members.add(reference(kindOf(field, code, index), field.field(), false));
                 case InvokeInstruction call ->
                     members.add(reference(
                             call.opcode() == Opcode.INVOKESTATIC || call.opcode() == Opcode.INVOKESPECIAL
@@ -178,11 +182,12 @@ public final class References {
         return new OfMethod(method.flags().flagsMask(), List.copyOf(members), Set.copyOf(types), isOfRecord);
     }
 
-    private static Kind kindOf(FieldInstruction field) {
+    private static Kind kindOf(FieldInstruction field, List<CodeElement> code, int index) {
         return switch (field.opcode()) {
-            case GETSTATIC -> Kind.READ_STATIC;
+            case GETSTATIC -> Queries.isOnlyQueried(code, index, field) ? Kind.QUERY_STATIC : Kind.READ_STATIC;
             case PUTSTATIC -> Kind.WRITE_STATIC;
-            default -> Kind.INSTANCE_FIELD;
+            case PUTFIELD -> Kind.WRITE_FIELD;
+            default -> Kind.READ_FIELD;
         };
     }
 

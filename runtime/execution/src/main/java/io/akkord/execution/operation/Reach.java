@@ -8,6 +8,7 @@ import io.akkord.execution.bytecode.References;
 import io.akkord.execution.bytecode.References.Reference;
 import io.akkord.execution.bytecode.StaticInitializer;
 import java.lang.reflect.AccessFlag;
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -77,6 +78,11 @@ final class Reach {
     private final Set<Class<?>> uninitialized = new LinkedHashSet<>();
     private final Set<Site> assignedFields = new HashSet<>();
     private final Set<Site> usedFields = new HashSet<>();
+
+    /** The static fields whose objects the operation may change, and the classes whose fields it assigns outside constructors. */
+    private final Set<Site> exposedFields = new HashSet<>();
+
+    private final Set<Class<?>> changedTypes = new HashSet<>();
     private final Map<String, Long> hashes = new TreeMap<>();
 
     /** Whether all that the operation calls has been read, so that what follows is reached only through static initializers. */
@@ -119,10 +125,37 @@ final class Reach {
                         : methodsOf(start).map(all -> all.hash(method)).orElse(0L),
                 hashes.isEmpty() ? 0 : Sha256.prefix(hashes.toString().getBytes(StandardCharsets.UTF_8)),
                 usedFields.stream()
-                        .flatMap(field ->
-                                StaticField.of(field.type(), field.member(), assignedFields.contains(field)).stream())
+                        .flatMap(field -> compared(field).stream())
                         .sorted(Comparator.comparing(StaticField::name))
                         .toList());
+    }
+
+    private Optional<StaticField> compared(Site site) {
+        return StaticField.find(site.type(), site.member()).flatMap(field -> {
+            boolean isOnlyRead = Contents.isContainer(field.getType())
+                    ? !exposedFields.contains(site)
+                    : Contents.isBean(field.getType())
+                            && changedTypes.stream().noneMatch(type -> type.isAssignableFrom(field.getType()));
+            return Modifier.isFinal(field.getModifiers()) && !(isOnlyRead && mayBeFilled(field))
+                    ? Optional.empty()
+                    : Optional.of(new StaticField(field, assignedFields.contains(site), isOnlyRead));
+        });
+    }
+
+    /** Other final fields are never looked at, because that would initialize a class that may be meant only for workers. */
+    private boolean mayBeFilled(Field field) {
+        Class<?> owner = field.getDeclaringClass();
+        Stream<Class<?>> users = Modifier.isPrivate(field.getModifiers())
+                ? Stream.of(owner.getNestMembers())
+                : Stream.concat(Stream.of(owner), root.usersOf(field).flatMap(name -> load(name).stream()));
+        return users.flatMap(type -> methodsOf(type).stream())
+                .flatMap(all -> all.names().stream()
+                        .filter(method -> !method.equals(StaticInitializer.METHOD))
+                        .flatMap(method -> all.references(method).stream()))
+                .flatMap(code -> code.members().stream())
+                .anyMatch(member -> member.kind() == References.Kind.READ_STATIC
+                        && member.name().equals(field.getName())
+                        && member.owner().equals(owner.getName()));
     }
 
     private Optional<Class<?>> load(String name) {
@@ -183,6 +216,11 @@ final class Reach {
         if (!Modifier.isStatic(code.flags())) {
             handle(type);
         }
+        if (!isInitializing && !method.startsWith("<init>")) {
+            code.members().stream()
+                    .filter(member -> member.kind() == References.Kind.WRITE_FIELD)
+                    .forEach(member -> load(member.owner()).ifPresent(changedTypes::add));
+        }
         follow(code, false);
     }
 
@@ -202,18 +240,21 @@ final class Reach {
                     call(owner, member.name() + member.descriptor(), member.kind() == References.Kind.VIRTUAL_CALL);
                 }
             }
-            case READ_STATIC ->
+            case READ_STATIC, QUERY_STATIC ->
                 declaring(owner, member.name()).ifPresent(type -> {
                     readStatic(type, member.name());
                     if (!isInitializer) {
                         usedFields.add(new Site(type, member.name()));
+                    }
+                    if (!isInitializing && member.kind() == References.Kind.READ_STATIC) {
+                        exposedFields.add(new Site(type, member.name()));
                     }
                 });
             case WRITE_STATIC ->
                 declaring(owner, member.name())
                         .filter(_ -> !isInitializing)
                         .ifPresent(type -> assignedFields.add(new Site(type, member.name())));
-            case INSTANCE_FIELD, CLASS_LITERAL -> {
+            case READ_FIELD, WRITE_FIELD, CLASS_LITERAL -> {
                 // A constant travels by its name, and gets its fields from the static initializer.
                 if (owner.isEnum()) {
                     readConstants(owner);

@@ -1,6 +1,7 @@
 package io.akkord.execution.operation;
 
 import io.akkord.execution.naming.StableNames;
+import java.lang.reflect.Field;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,6 +53,11 @@ final class RootPackage {
     /** Returns the names of the program's classes that have lambdas or method references of an interface. */
     Stream<String> creatorsOf(Class<?> type) {
         return indexesFor(type).flatMap(index -> index.creatorsOf(type).stream());
+    }
+
+    /** Returns the names of the program's other classes that use a field of an object type. */
+    Stream<String> usersOf(Field field) {
+        return indexesFor(field.getDeclaringClass()).flatMap(index -> index.usersOf(field).stream());
     }
 
     private Stream<Subtypes> indexesFor(Class<?> type) {

@@ -11,9 +11,9 @@ import io.akkord.execution.value.Immutability;
 import io.akkord.execution.value.ValueCodec;
 import java.io.File;
 import java.lang.reflect.Field;
-import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,17 +37,26 @@ final class StaticField {
 
     private static final ValueCodec CODEC = new ValueCodec(AllowList.everything(), StaticField.class.getClassLoader());
 
-    private record Reading(@Nullable Object value, OptionalInt checksum) {}
+    /** @param isShared whether the object is made for several threads, so that other operations are likely to change it */
+    private record Reading(@Nullable Object value, OptionalInt checksum, boolean isShared) {}
+
+    private static final Reading NOT_COMPARED = new Reading(null, OptionalInt.empty(), false);
 
     private final Field field;
     private final String name;
     private final boolean isSetting;
+    private final boolean isOnlyRead;
     private final boolean isOfShell;
     private final Set<Integer> submitted;
     private volatile @Nullable Reading last;
 
-    private StaticField(Field field, boolean isAssigned) {
+    /**
+     * @param isAssigned whether the operation can assign the field too
+     * @param isOnlyRead whether its type is one of mutable objects, which the operation leaves as they are, unlike a cache
+     */
+    StaticField(Field field, boolean isAssigned, boolean isOnlyRead) {
         this.field = field;
+        this.isOnlyRead = isOnlyRead && !isAssigned;
         this.name = field.getDeclaringClass().getName() + "." + field.getName();
         this.isSetting = !isAssigned;
         this.isOfShell = ClassFile.isOfShell(name);
@@ -56,22 +65,14 @@ final class StaticField {
                 .computeIfAbsent(field.getName(), _ -> ConcurrentHashMap.newKeySet());
     }
 
-    /**
-     * Returns nothing for a field that is not compared.
-     *
-     * @param isAssigned whether the operation can assign it too
-     */
-    static Optional<StaticField> of(Class<?> owner, String name, boolean isAssigned) {
+    /** Returns nothing for a field that is never compared. */
+    static Optional<Field> find(Class<?> owner, String name) {
         try {
-            Field field = owner.getDeclaredField(name);
-            if (Modifier.isFinal(field.getModifiers())
-                    || field.isSynthetic()
-                    || field.isAnnotationPresent(ProcessLocal.class)) {
-                return Optional.empty();
-            }
-            field.setAccessible(true);
-            return Optional.of(new StaticField(field, isAssigned));
-        } catch (NoSuchFieldException | InaccessibleObjectException | NoClassDefFoundError _) {
+            return Optional.of(owner.getDeclaredField(name))
+                    .filter(field -> !field.isSynthetic()
+                            && !field.isAnnotationPresent(ProcessLocal.class)
+                            && field.trySetAccessible());
+        } catch (NoSuchFieldException | NoClassDefFoundError _) {
             return Optional.empty();
         }
     }
@@ -90,18 +91,22 @@ final class StaticField {
             return Optional.empty();
         }
         Reading reading = read();
-        if (reading.checksum().isEmpty() || (!isSetting && isUnset(reading.value()))) {
+        boolean isState = !isSetting || reading.isShared();
+        if (reading.checksum().isEmpty() || (isState && (!withState || isUnset(reading.value())))) {
             return Optional.empty();
         }
         if (submitted.size() >= MAX_SUBMITTED) {
             submitted.clear();
         }
         submitted.add(reading.checksum().getAsInt());
-        return Optional.of(new StaticValue(name, reading.checksum().getAsInt(), isSetting));
+        return Optional.of(new StaticValue(name, reading.checksum().getAsInt(), !isState));
     }
 
     private static boolean isUnset(@Nullable Object value) {
-        return value == null || value.equals(false) || (value instanceof Number number && number.doubleValue() == 0);
+        return value == null
+                || value.equals(false)
+                || (value instanceof Contents contents && contents.size() == 0)
+                || (value instanceof Number number && number.doubleValue() == 0);
     }
 
     /** Whether this process has another value than the client. A client's own process reads whatever it has set since. */
@@ -109,11 +114,11 @@ final class StaticField {
         if (submitted.contains(client.checksum())) {
             return false;
         }
-        OptionalInt own = read().checksum();
-        // A pool or a client may exist only on the workers.
-        return own.isPresent()
-                ? own.getAsInt() != client.checksum()
-                : !checksum(null).equals(OptionalInt.of(client.checksum()));
+        Reading own = read();
+        OptionalInt expected = OptionalInt.of(client.checksum());
+        // A pool, a client or a table may exist only on the workers.
+        boolean isPlain = own.checksum().isPresent() && !(own.value() instanceof Contents);
+        return !own.checksum().equals(expected) && (isPlain || !checksum(null).equals(expected));
     }
 
     private Reading read() {
@@ -121,13 +126,24 @@ final class StaticField {
         try {
             value = field.get(null);
         } catch (IllegalAccessException | LinkageError onlyOnWorkers) {
-            return new Reading(null, OptionalInt.empty());
+            return NOT_COMPARED;
+        }
+        boolean isShared = false;
+        if (isOnlyRead && value != null && (value instanceof Enum || !isPlain(value))) {
+            isShared = value.getClass().getName().startsWith("java.util.concurrent.");
+            value = Contents.of(value).orElse(null);
+            if (value == null) {
+                return NOT_COMPARED;
+            }
+        } else if (Modifier.isFinal(field.getModifiers())) {
+            return NOT_COMPARED;
         }
         Reading known = last;
         if (known != null && known.checksum().isPresent() && Objects.equals(known.value(), value)) {
             return known;
         }
-        Reading reading = new Reading(value, isPlain(value) ? checksum(value) : OptionalInt.empty());
+        Reading reading = new Reading(
+                value, value instanceof Contents || isPlain(value) ? checksum(value) : OptionalInt.empty(), isShared);
         last = reading.checksum().isPresent() ? reading : null;
         return reading;
     }
@@ -140,11 +156,27 @@ final class StaticField {
     /** It has only 32 bits, so it says little about a secret. */
     private OptionalInt checksum(@Nullable Object value) {
         try {
-            byte[] encoded = CODEC.encodeKey(value instanceof Path || value instanceof File ? value.toString() : value);
-            return OptionalInt.of((int)
-                    Sha256.prefix(new PackedWriter().text(name).bytes(encoded).toBytes()));
+            return OptionalInt.of((int) hash(value));
         } catch (OperationRefusedException _) {
             return OptionalInt.empty();
         }
+    }
+
+    private long hash(@Nullable Object value) {
+        Object plain = switch (value) {
+            case Path _, File _ -> value.toString();
+            case Contents contents when contents.size() == 0 -> null;
+            case Contents contents ->
+                Arrays.asList(
+                        contents.size(),
+                        contents.isOrdered()
+                                ? contents.values()
+                                : contents.values().stream()
+                                        .mapToLong(this::hash)
+                                        .sum());
+            case null, default -> value;
+        };
+        return Sha256.prefix(
+                new PackedWriter().text(name).bytes(CODEC.encodeKey(plain)).toBytes());
     }
 }

@@ -5,8 +5,10 @@ import java.io.File;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.FieldRefEntry;
 import java.lang.classfile.constantpool.InvokeDynamicEntry;
 import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +33,9 @@ final class Subtypes {
 
     /** By an interface, the classes that have lambdas or method references of its type. */
     private final Map<String, Set<String>> creators = new HashMap<>();
+
+    /** By the class and the name of a field of an object type, the other classes that use it. */
+    private final Map<String, List<String>> users = new HashMap<>();
 
     private Subtypes(Class<?> member, String tree) {
         ClassBytes.forEachIn(member, tree, file -> parse(file).ifPresent(this::add));
@@ -95,6 +100,11 @@ final class Subtypes {
             if (entry instanceof InvokeDynamicEntry site) {
                 creators.computeIfAbsent(site.typeSymbol().returnType().descriptorString(), _ -> new TreeSet<>())
                         .add(name);
+            } else if (entry instanceof FieldRefEntry field
+                    && field.type().length() > 1
+                    && !field.owner().equals(type.thisClass())) {
+                users.computeIfAbsent(nameOf(field.owner()) + "." + field.name(), _ -> new ArrayList<>())
+                        .add(name);
             }
         }
     }
@@ -102,6 +112,10 @@ final class Subtypes {
     /** Returns the names of the classes that have lambdas or method references of an interface. */
     Set<String> creatorsOf(Class<?> type) {
         return creators.getOrDefault(type.descriptorString(), Set.of());
+    }
+
+    List<String> usersOf(Field field) {
+        return users.getOrDefault(field.getDeclaringClass().getName() + "." + field.getName(), List.of());
     }
 
     private static String nameOf(ClassEntry type) {

@@ -98,7 +98,7 @@ public final class Immutability {
         return NEVER;
     }
 
-    private static boolean isScalar(Class<?> type) {
+    public static boolean isScalar(Class<?> type) {
         return SCALARS.contains(type)
                 || Enum.class.isAssignableFrom(type)
                 || (type.getName().startsWith("java.time.") && !Clock.class.isAssignableFrom(type));

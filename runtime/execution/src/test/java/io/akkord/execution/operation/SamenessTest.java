@@ -153,6 +153,74 @@ class SamenessTest {
         assertThatThrownBy(() -> run(sent(client), worker)).hasMessageContaining("shop.Shop.calls");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "static final Map<String, Integer> T = new HashMap<>(); static void fill() { T.put(\"a1\", 7); } static int read(int n) { var out = new HashMap<Integer, Integer>(); out.put(n, T.getOrDefault(\"a\" + n / 100, 0)); return out.get(n); }",
+                "private static final List<Integer> T = new ArrayList<>(); static void fill() { T.add(7); } static int read(int n) { int sum = 0; for (int each : T) sum += each; return sum; }",
+                "static class Rates { static final int[] T = new int[5000]; } static void fill() { Arrays.fill(Rates.T, 7); } static int read(int n) { int max = 0; for (int each : Rates.T) max = Math.max(max, each); return max; }",
+                "static final int[][] T = new int[2][2]; static void fill() { T[1][1] = 7; } static int read(int n) { return T[n / 100][1]; }",
+                "static Set<Integer> T = new TreeSet<>(); static void fill() { T = new HashSet<>(List.of(100)); } static int read(int n) { return T != null && T.contains(n) ? 7 : 0; }",
+                "static class Settings { private static final Settings T = new Settings(); int rate; static Settings get() { return T; } } static void fill() { Settings.get().rate = 7; } static int read(int n) { return Settings.get().rate; }",
+                "enum Settings { T; int rate; } static void fill() { Settings.T.rate = 7; } static int read(int n) { return Settings.T.rate; }",
+                "static final java.util.concurrent.atomic.AtomicInteger T = new java.util.concurrent.atomic.AtomicInteger(); static void fill() { T.set(7); } static int read(int n) { return T.get(); }"
+            })
+    void aWorkerRefusesToReadAnObjectThatOnlyTheClientHasFilled(String members) throws Throwable {
+        Class<?> client = withObject(members);
+        Class<?> worker = builds.reload(client);
+        assertThat(run(sent(client), worker)).isEqualTo(0);
+
+        client.getMethod("setUp").invoke(null);
+
+        assertThatThrownBy(() -> run(sent(client), worker)).hasMessageContainingAll(".T,", "@ProcessLocal");
+        worker.getMethod("setUp").invoke(null);
+        assertThat(run(sent(client), worker)).isEqualTo(7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "static final Map<Integer, Integer> T = new HashMap<>(); static void fill() { read(1); } static int read(int n) { if (!T.containsKey(n)) T.put(n, 7); return T.get(n); }",
+                "static final int[][] T = new int[2][101]; static void fill() { read(1); } static int read(int n) { T[1][n] = 7; return T[1][n]; }",
+                "static final byte[] T = new byte[8]; static void fill() { read(1); } static int read(int n) { new Random().nextBytes(T); return T.length - 1; }",
+                "static class Ids { int last; int next() { return ++last; } } static final Ids T = new Ids(); static void fill() { T.next(); } static int read(int n) { return T.next() + 6; }",
+                "static final Map<String, Thread> T = new HashMap<>(); static void fill() { T.put(\"a\", Thread.currentThread()); } static int read(int n) { return T.size() + 7; }",
+                "static class Model { static final int[] T = load(); } static int[] load() { if (filled) System.setProperty(\"akkord.test.loaded\", \"yes\"); return new int[] {7}; } @ProcessLocal static boolean filled; static void fill() { filled = true; } static int read(int n) { return System.getProperty(\"akkord.test.loaded\") == null ? Model.T[0] : 0; }"
+            })
+    void cachesPoolsAndLazyTablesBelongToTheirProcess(String members) throws Throwable {
+        Class<?> client = withObject(members);
+        client.getMethod("setUp").invoke(null);
+
+        assertThat(run(sent(client), builds.reload(client))).isEqualTo(7);
+    }
+
+    @Test
+    void aNameIsRefusedAfterAStaticMapHasChanged() throws Exception {
+        Class<?> shop = withObject(
+                "static final Map<Integer, Integer> T = new HashMap<>(); static void fill() { T.merge(100, 7, Integer::sum); } static int read(int n) { return T.get(n); }");
+        try (Session session = new InlineSession(shop.getClassLoader())) {
+            shop.getMethod("setUp").invoke(null);
+            assertThat(compute(session, shop, "task")).isEqualTo(7);
+            assertThat(compute(session, shop, "task")).isEqualTo(7);
+
+            shop.getMethod("setUp").invoke(null);
+
+            assertThatThrownBy(() -> compute(session, shop, "task"))
+                    .hasMessageContaining("the static field shop.Shop.T");
+        }
+    }
+
+    private Class<?> withObject(String members) throws Exception {
+        return builds.compile(directory, """
+        public class Shop {
+            %s
+            public static void setUp() { fill(); }
+            public static Operation1<Integer, Integer> operation() { return Shop::read; }
+            public static Task<Integer> task() { return Task.call(operation(), 100); }
+        }
+        """.formatted(members));
+    }
+
     @Test
     void theValueOfAStaticFieldDoesNotTravel() throws Exception {
         Class<?> client = shop(0, 0);
