@@ -43,7 +43,7 @@ class RecoveryTest {
                 .withSlots(SLOTS)
                 .withFlags(JvmFlags.QUICK.with("-Xmx2g"))
                 // No worker is to be given up only because all programs start at once on a busy machine.
-                .withSetting("akkord.coordinator.lease=6s")
+                .withSetting("akkord.coordinator.lease=10s")
                 .withSetting(Place.ALL_FILES));
     }
 

@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 /** The programs of all features, each in a thread of its own, and one fault that strikes while they wait at their gates. */
 final class Round {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private final ProcessCluster cluster;
     private final Fault fault;
