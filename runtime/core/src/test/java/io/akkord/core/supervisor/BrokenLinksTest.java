@@ -86,13 +86,14 @@ class BrokenLinksTest {
         bench.join("b");
         say("b", "a");
         bMissesTheResult();
-        assertThat(lastDispatch("b").flags()).containsExactly(0);
+        int compared = ToWorker.FLAG_COMPARED | ToWorker.FLAG_AWAITED;
+        assertThat(lastDispatch("b").flags()).containsExactly(compared);
         bench.complete("b", HELD, 0);
         bench.scheduler.received(
                 bench.number("a"), new InputsUnavailable(new int[] {0}, new int[] {bench.number("b")}));
         bench.decide();
         assertThat(lastDispatch("a").tasks()).containsExactly(0);
-        assertThat(lastDispatch("a").flags()).containsExactly(ToWorker.FLAG_DURABLE);
+        assertThat(lastDispatch("a").flags()).containsExactly(compared | ToWorker.FLAG_DURABLE);
     }
 
     private ToWorker.Dispatch lastDispatch(String worker) {

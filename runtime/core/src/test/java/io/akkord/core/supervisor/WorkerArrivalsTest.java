@@ -367,7 +367,7 @@ class WorkerArrivalsTest {
         assertThat(bench.extend(1, 2, new int[] {0})).isEmpty();
         assertThat(bench.dispatched("a")).containsExactly(0);
         assertThat(bench.sent("a", ToWorker.Dispatch.class).get(0).flags())
-                .containsExactly((byte) (ToWorker.FLAG_DURABLE | ToWorker.FLAG_AWAITED));
+                .containsExactly((byte) (ToWorker.FLAG_DURABLE | ToWorker.FLAG_AWAITED | ToWorker.FLAG_COMPARED));
         bench.scheduler.seal(1);
         bench.decide();
         assertThat(bench.scheduler.isEnded()).as("the output is not durable").isFalse();
