@@ -18,8 +18,7 @@ final class Summary {
         List<String> guesses = columns.stream().anyMatch(Summary::isText) && DriftedTypes.mayAllowForNumbersAsText()
                 ? table.in(table.runner.telling(Notices.to(_ -> {}))).guesses()
                 : List.of();
-        Predicate<Column> misleading = column -> isText(column)
-                && DriftedTypes.numbersAsText(column.name(), guesses).isPresent();
+        Predicate<Column> misleading = column -> isText(column) && DriftedTypes.hasNumbersAsText(column.name(), guesses);
         String figures = Sql.list(columns.size(), i -> figures(columns.get(i), i, !misleading.test(columns.get(i))));
         String rows = Sql.list(columns.size(), i -> row(columns.get(i), i));
         return table.select(List.of(Exprs.expr("count(*) AS total, " + figures)), "", ColumnUse.LISTED_AND_READ)
@@ -42,6 +41,6 @@ final class Summary {
     }
 
     private static boolean isText(Column column) {
-        return column.type().equals("VARCHAR");
+        return column.type().contains("VARCHAR");
     }
 }

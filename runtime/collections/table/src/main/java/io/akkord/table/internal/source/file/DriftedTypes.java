@@ -1,5 +1,6 @@
 package io.akkord.table.internal.source.file;
 
+import java.util.stream.Collectors;
 import io.akkord.api.internal.Recorded;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.internal.engine.Sql;
@@ -48,13 +49,28 @@ public final class DriftedTypes {
         return narrow.equals(NO_TYPE) || Value.survivesCast(narrow.toString(), wide.toString());
     }
 
-    /** Returns how the types of a column differ, if the guesses of its table say that some of its texts were numbers. */
-    public static Optional<String> numbersAsText(String column, List<String> guesses) {
+
+
+    /**
+     * Returns how the types of a column or a field differ, if the guesses of its table say that some of its texts were numbers.
+     *
+     * @param path a column, and the fields that lead from it to the values; lists have no part in it
+     */
+    public static Optional<String> numbersAsText(List<String> path, List<String> guesses) {
         return guesses.stream()
-                .filter(guess -> guess.startsWith(subject(column)) && guess.contains(NUMBERS_AS_TEXT))
+                .filter(guess -> guess.startsWith(subject(path)) && guess.contains(NUMBERS_AS_TEXT))
                 .map(guess -> guess.substring(0, guess.lastIndexOf(NUMBERS_AS_TEXT) + NUMBERS_AS_TEXT.length()))
                 .findFirst();
     }
+
+    /** Whether a column or a field inside it has such numbers. */
+    public static boolean hasNumbersAsText(String column, List<String> guesses) {
+        String inside = "field " + ColumnNames.quoted(column) + ".";
+        return guesses.stream()
+                .anyMatch(guess -> guess.contains(NUMBERS_AS_TEXT)
+                        && (guess.startsWith(subject(List.of(column))) || guess.startsWith(inside)));
+    }
+
 
     /** Whether a query of the library may allow for such columns. A workflow that has made it otherwise must repeat that. */
     public static boolean mayAllowForNumbersAsText() {
@@ -101,18 +117,20 @@ public final class DriftedTypes {
         if (changes(known, other, type, (from, to) -> from.isNumber() && to.equals(SqlType.VARCHAR))) {
             guesses.put(known.name, drift(known, other) + NUMBERS_AS_TEXT + advice);
         } else if (changes(known, other, type, (from, to) -> !holds(to, from) || hasZone(from) != hasZone(to))
-                && numbersAsText(known.name, guesses()).isEmpty()) {
+                && numbersAsText(List.of(known.name), guesses()).isEmpty()) {
             guesses.put(known.name, drift(known, other) + ", so it is read as " + type + advice);
         }
         return type.equals(known.type) ? known : new Typed(known.name, type, other.file);
     }
 
-    private static String subject(String column) {
-        return "column " + ColumnNames.quoted(column) + " is ";
+    /** Begins the guess about a column, or about a field inside it. */
+    public static String subject(List<String> path) {
+        return (path.size() == 1 ? "column " : "field ")
+                + path.stream().map(ColumnNames::quoted).collect(Collectors.joining(".")) + " is ";
     }
 
     private static String drift(Typed known, Typed other) {
-        return subject(known.name)
+        return subject(List.of(known.name))
                 + "%s in %s, but %s in %s"
                         .formatted(known.type, FileSet.shown(known.file), other.type, FileSet.shown(other.file));
     }

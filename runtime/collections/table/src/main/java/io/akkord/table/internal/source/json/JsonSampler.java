@@ -9,7 +9,6 @@ import io.akkord.table.internal.source.cell.ColumnGuess;
 import io.akkord.table.internal.source.cell.FormatChoice;
 import io.akkord.table.internal.source.cell.Typing;
 import io.akkord.table.internal.source.file.ColumnNames;
-import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.source.text.BadRow;
 import io.akkord.table.internal.source.text.Sampler;
 import io.akkord.table.internal.source.text.SkipListener;
@@ -123,11 +122,7 @@ final class JsonSampler implements Sampler {
                         nested.getOrDefault(field.getKey(), field.getValue().shape(field.getKey(), choice)))
                 .toList();
         List<String> guesses = new ArrayList<>(choice.guesses());
-        fields.forEach((name, field) -> field.mixedAt()
-                .ifPresent(place -> guesses.add(
-                        "column " + ColumnNames.quoted(name) + " is text, as it has values of several kinds (" + place
-                                + ")" + (field.hasNumbersAsText() ? DriftedTypes.NUMBERS_AS_TEXT : "")
-                                + "; to override, set types")));
+        fields.forEach((name, field) -> field.mixtures(List.of(name)).forEach(guesses::add));
         List<String> converted = namesOf(ShapeGuess::convertsStrings);
         if (!converted.isEmpty()) {
             guesses.add("the strings of " + ColumnNames.shown(converted)

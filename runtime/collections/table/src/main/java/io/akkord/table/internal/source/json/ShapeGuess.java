@@ -1,5 +1,7 @@
 package io.akkord.table.internal.source.json;
 
+import io.akkord.table.internal.source.file.DriftedTypes;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.akkord.table.internal.source.cell.CellFormat;
@@ -13,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
@@ -102,14 +103,27 @@ final class ShapeGuess {
         return scalars;
     }
 
-    /** The first row with another kind of value than those before. */
-    Optional<String> mixedAt() {
-        return mixedAt.isEmpty() ? Optional.empty() : Optional.of(mixedAt);
+    /**
+     * Describes the places at and inside this one that have values of several kinds.
+     *
+     * @param path the column, and the fields that lead from it to this place
+     */
+    Stream<String> mixtures(List<String> path) {
+        if (!mixedAt.isEmpty()) {
+            return Stream.of(DriftedTypes.subject(path) + "text, as it has values of several kinds (" + mixedAt + ")"
+                    + (seen == Seen.SCALARS && hasNumbers ? DriftedTypes.NUMBERS_AS_TEXT : "")
+                    + "; to override, set types");
+        }
+        return parts.entrySet().stream()
+                .flatMap(part -> part.getValue()
+                        .mixtures(
+                                seen == Seen.ARRAYS
+                                        ? path
+                                        : Stream.concat(path.stream(), Stream.of(part.getKey()))
+                                                .toList()));
     }
 
-    boolean hasNumbersAsText() {
-        return seen == Seen.SCALARS && hasNumbers;
-    }
+
 
     Shape shape(String name, FormatChoice choice) {
         List<Shape> shapes = parts.entrySet().stream()
