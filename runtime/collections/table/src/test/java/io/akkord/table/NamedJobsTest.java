@@ -320,4 +320,18 @@ class NamedJobsTest extends WithTables {
         load(job.get().rerunIfChanged());
         assertThat(output()).containsExactly("2", "3");
     }
+
+    @Test
+    void aFinishedJobSaysWhichOfItsFunctionsDiffers() {
+        Function<JavaFunction, Runnable> job = function ->
+                people.select(function.apply(col("name"))).named("names")::rows;
+        job.apply(suffixing("!")).run();
+
+        assertOutdated(job.apply(suffixing("?")), "captured", "a lambda in", "NamedJobsTest");
+        assertOutdated(job.apply(tables.function(String.class, String.class, String::strip)), "the code of", "strip");
+    }
+
+    private JavaFunction suffixing(String suffix) {
+        return tables.function(String.class, String.class, name -> name + suffix);
+    }
 }

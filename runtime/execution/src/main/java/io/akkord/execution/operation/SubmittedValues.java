@@ -1,5 +1,6 @@
 package io.akkord.execution.operation;
 
+import java.nio.ByteBuffer;
 import io.akkord.api.Portable;
 import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.OldData;
@@ -110,11 +111,11 @@ public final class SubmittedValues implements ValueComparison {
             case Portable<?> portable -> {
                 OperationSpec function = TableCodec.readOperation(
                         new PackedReader(ApiAccess.INSTANCE.nameOf(portable, _ -> new byte[0])));
+                String name = function.lambda() ? "a lambda in " + function.className() : function.displayName();
+                add("the code of " + name + ", with the methods that it calls,", function.fingerprint(), versions);
                 add(
-                        "the code of "
-                                + (function.lambda() ? "a lambda in " + function.className() : function.displayName())
-                                + ", with the methods that it calls,",
-                        function.fingerprint(),
+                        "a value that is captured by " + name,
+                        ByteBuffer.wrap(CapturedValues.withoutLayouts(function).captured()),
                         versions);
                 function.statics()
                         .forEach(field ->

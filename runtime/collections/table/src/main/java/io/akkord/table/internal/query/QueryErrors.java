@@ -35,6 +35,11 @@ public final class QueryErrors {
             new Rewrite(
                     "^Catalog Error: Table with name (.*) does not exist!.*",
                     "there is no table $1; to read a file, put its name in single quotes"),
+            new Rewrite(
+                    "^Binder Error: No function matches .*?java_\\w+_stub\"?(\\(.*?\\))'.*?_stub\"?\\(col0 ([^,]+)"
+                            + "(?:(, )col1 ([^,]+))?(?:(, )col2 ([^,]+))?.*",
+                    "a Java function that takes ($2$3$4$5$6) is called with $1, and such values may not fit; declare"
+                            + " matching parameters, such as Long for BIGINT or Double for DOUBLE, or cast the arguments"),
             new Rewrite(", or SET \\w+=.*", "."),
             new Rewrite(
                     "^Permission Error: Cannot access \\w+ (\".*\") - file system operations are disabled.*",
