@@ -4,7 +4,6 @@ import io.akkord.api.internal.UnicodeText;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.query.ColumnUse;
 import io.akkord.table.internal.query.Relation;
-import io.akkord.table.internal.query.Seed;
 import io.akkord.table.internal.source.sql.SqlScript;
 import io.akkord.table.internal.value.Parameter;
 import io.akkord.table.schema.TableException;
@@ -93,7 +92,7 @@ record BoundSql(String sql, List<Binding> bindings) {
                 (name, input) -> selectsIn(input, Collections.newSetFromMap(new IdentityHashMap<>())) < MOST_SELECTS
                         ? input
                         : new Relation.EachPartition("SELECT * FROM input", input));
-        return new Relation.Select(sql, inputs, Seed.addedTo(bindings, sql), columnUse);
+        return new Relation.Select(sql, inputs, bindings, columnUse);
     }
 
     /** Those that are planned at once: what a query on each partition reads is planned by itself. */

@@ -68,7 +68,7 @@ record SqlResolver(Runner runner) {
         Map<String, Relation> inputs = new HashMap<>(named);
         files.tables().forEach(file -> inputs.put(file.name(), new Relation.Scan(file.source())));
         Relation relation =
-                runner.context().withMacros(new BoundSql(files.sql(), query.bindings()).over(inputs, ColumnUse.ANY));
+                runner.context().table(new BoundSql(files.sql(), query.bindings()).over(inputs, ColumnUse.ANY));
         boolean mayLackOne = !files.tables().isEmpty()
                 && VirtualColumns.NAMES.stream()
                         .anyMatch(name -> !virtual.contains(name) && SqlScript.mayName(files.sql(), name));

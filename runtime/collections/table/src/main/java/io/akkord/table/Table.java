@@ -70,7 +70,9 @@ public sealed class Table extends TableActions permits CachedTable {
      * its stored work. A job that failed or was cancelled is planned anew, unless its output was committed after all.
      *
      * <p>A job that has succeeded returns its recorded result. It throws a {@link io.akkord.api.GraphRejectedException} if its
-     * query, its input files or its output have changed since. The names of the job's graphs begin with the given name.
+     * query, its input files or its output have changed since. Changes in a database cannot be detected, so a job that returns rows
+     * or a count from one reads it again, whereas a write or a cache stays done. The names of the job's graphs begin with the
+     * given name.
      *
      * <pre>{@code
      * Tables.in(akkord).csv("sales").named("convert-2026-01").write().parquet("converted");
@@ -90,7 +92,8 @@ public sealed class Table extends TableActions permits CachedTable {
 
     /**
      * Returns a copy whose {@linkplain #named named} action runs again, instead of failing, if its query, its input files
-     * or its output have changed since it succeeded. An action that appends then appends all its rows again.
+     * or its output have changed since it succeeded. An action that appends then appends all its rows again. A finished
+     * write that reads a database fails if nothing else has changed, because the database cannot be compared.
      *
      * <pre>{@code
      * Tables.in(akkord).csv("sales").named("convert").rerunIfChanged().write().overwrite().parquet("converted");
@@ -646,7 +649,7 @@ public sealed class Table extends TableActions permits CachedTable {
 
     private Relation query(BoundSql columns, Object clauses, ColumnUse columnUse) {
         return runner.context()
-                .withMacros(BoundSql.of("SELECT ", columns, " FROM ", Sql.name(INPUT), clauses)
+                .table(BoundSql.of("SELECT ", columns, " FROM ", Sql.name(INPUT), clauses)
                         .over(Map.of(INPUT, relation), columnUse));
     }
 }

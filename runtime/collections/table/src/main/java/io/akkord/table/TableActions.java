@@ -311,7 +311,7 @@ public abstract sealed class TableActions permits Table {
      * @throws TableException if the query fails
      */
     public CachedTable cache() {
-        return asJob(table -> CachedTable.of(table.runner, table.relation, table.plan()));
+        return Job.store(runner, attempt -> CachedTable.of(attempt, relation, self().in(attempt).plan()));
     }
 
     /**
@@ -319,7 +319,7 @@ public abstract sealed class TableActions permits Table {
      * output methods.
      */
     public TableWriter write() {
-        return new TableWriter(self(), WriteOptions.DEFAULT);
+        return new TableWriter(self(), WriteOptions.DEFAULT, false);
     }
 
     /** Returns the actions of this table as tasks, which you can submit yourself or use in a larger graph. */

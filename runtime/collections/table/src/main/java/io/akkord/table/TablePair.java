@@ -65,7 +65,7 @@ record TablePair(Table left, Table right) {
                 left.runner,
                 left.runner
                         .context()
-                        .withMacros(
+                        .table(
                                 query.over(Map.of(LEFT_NAME, left.relation, RIGHT_NAME, right.relation), columnUse)),
                 SchemaCache.ofNames(names));
     }

@@ -1,5 +1,6 @@
 package io.akkord.table;
 
+import io.akkord.table.internal.query.Reading;
 import io.akkord.api.Task;
 import io.akkord.api.internal.CheckReturnValue;
 import io.akkord.api.internal.Recorded;
@@ -64,16 +65,18 @@ public final class TableWriter {
 
     private final Table table;
     private final WriteOptions options;
+    private final boolean discardsChanges;
 
-    TableWriter(Table table, WriteOptions options) {
+    TableWriter(Table table, WriteOptions options, boolean discardsChanges) {
         this.table = table;
         this.options = options;
+        this.discardsChanges = discardsChanges;
     }
 
     /**
      * Returns a writer that replaces everything at the destination, which may be the table's own source. By default, a
      * destination that is already in use is rejected. The write fails if another writer changes the destination
-     * meanwhile, or has changed it since the table's rows were {@linkplain TableActions#cache cached} from it.
+     * meanwhile, or if it {@linkplain #discardChanges has changed} since the table's rows were cached from it.
      *
      * <p>With {@link #partitionBy}, all subdirectories are replaced, including those for which the table has no rows.
      * To add or replace one partition of a plain directory, drop the partition columns and write to that partition's
@@ -82,6 +85,16 @@ public final class TableWriter {
     public TableWriter overwrite() {
         return in(Mode.OVERWRITE, List.of(), Condition.ALWAYS);
     }
+
+    /**
+     * Returns a writer that may replace a destination which has changed since the table's rows were
+     * {@linkplain TableActions#cache cached} from it, as when you restore a backup. Those changes are lost. It has an effect
+     * only together with {@link #overwrite}, {@link #overwriteSchema} or {@link #replaceWhere}.
+     */
+    public TableWriter discardChanges() {
+        return new TableWriter(table, options, true);
+    }
+
 
     /** Returns a writer that adds the rows to a Delta Lake table or a database table, which it creates if it is missing. */
     public TableWriter append() {
@@ -121,7 +134,7 @@ public final class TableWriter {
      * rows. Without this option, such a column is an error.
      */
     public TableWriter mergeSchema() {
-        return new TableWriter(table, options.addingColumns());
+        return with(options.addingColumns());
     }
 
     /**
@@ -142,8 +155,13 @@ public final class TableWriter {
     }
 
     private TableWriter in(Mode mode, List<String> keys, Condition condition) {
-        return new TableWriter(table, options.with(mode, keys, condition));
+        return with(options.with(mode, keys, condition));
     }
+
+    private TableWriter with(WriteOptions other) {
+        return new TableWriter(table, other, discardsChanges);
+    }
+
 
     /**
      * Returns a writer that divides the rows into Hive-style subdirectories named {@code column=value}. The partition
@@ -158,7 +176,7 @@ public final class TableWriter {
      * @throws TableException if a column is listed twice; a missing column is reported when the table is written
      */
     public TableWriter partitionBy(String... columns) {
-        return new TableWriter(table, options.partitionedBy(Names.requireDistinct(List.of(columns))));
+        return with(options.partitionedBy(Names.requireDistinct(List.of(columns))));
     }
 
     /**
@@ -170,7 +188,7 @@ public final class TableWriter {
      * other format with this option fails.
      */
     public TableWriter escapeFormulas() {
-        return new TableWriter(table, options.escapingFormulas());
+        return with(options.escapingFormulas());
     }
 
     /**
@@ -256,7 +274,7 @@ public final class TableWriter {
 
     /** A workflow that does not record its collections cannot make the calls of this check. */
     private void requireCurrentCaches(String url) {
-        if (options.replacesRows() && !Recorded.cannotRecordCollections()) {
+        if (options.replacesRows() && !discardsChanges && !Recorded.cannotRecordCollections()) {
             Origin.requireCurrent(table.runner, table.relation, url);
         }
     }
@@ -267,7 +285,7 @@ public final class TableWriter {
     }
 
     private TableWriter in(Runner attempt) {
-        return new TableWriter(table.in(attempt), options);
+        return new TableWriter(table.in(attempt), options, discardsChanges);
     }
 
     /** The write has begun before the inputs are listed, so that its commit detects every change that they lack. */
@@ -350,7 +368,7 @@ public final class TableWriter {
             return noted(url, file.reporting(() -> rows.writeTo(file::writeOnce)));
         }
         AtomicLong rows = new AtomicLong();
-        file.write(out -> rows.set(compute(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetch)
+        file.write(out -> rows.set(Reading.of(table.runner, () -> compute(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetch))
                 .writeTo(content -> content.writeTo(out))));
         return noted(url, rows.get());
     }

@@ -71,15 +71,15 @@ class TableWriterTest extends WithTables {
     }
 
     @Test
-    void aProgramThatRestoresWhatItHasCachedIsOnlyWarned() {
+    void aProgramRestoresWhatItHasCachedOnlyOnRequest() {
         people.write().parquet(at("out"));
-        List<String> warnings = new ArrayList<>();
-        Table backup = tables.onGuess(warnings::add).parquet(at("out")).cache();
+        Table backup = tables.parquet(at("out")).cache();
         orders.write().overwrite().parquet(at("out"));
 
-        backup.write().overwrite().parquet(at("out"));
+        assertRefused(() -> backup.write().overwrite().parquet(at("out")), "by this program", "discardChanges()");
+        assertThat(tables.parquet(at("out")).rows()).isEqualTo(orders.rows());
+        backup.write().discardChanges().overwrite().parquet(at("out"));
 
-        assertThat(warnings).singleElement().asString().contains("cached from it before it last changed");
         assertThat(tables.parquet(at("out")).rows()).isEqualTo(people.rows());
     }
 

@@ -12,6 +12,11 @@ interface Action<R> {
     /** Whether an attempt whose main graph has completed must never be followed by another one of the same run. */
     boolean writes();
 
+    /** Whether it leaves rows that others rely on, so that a repeated call is not meant to replace them. */
+    default boolean lasts() {
+        return true;
+    }
+
     /** See {@link Destination#owns}. */
     boolean owns(String location);
 

@@ -1,5 +1,6 @@
 package io.akkord.table.internal.job;
 
+import io.akkord.api.GraphId;
 import io.akkord.api.AkkordException;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.job.NamedGraphs.State;
@@ -130,6 +131,14 @@ final class Attempt implements Runner.Observer {
         State own = graphs.state(name());
         return own == State.ABSENT ? graphs.state(PUBLISHED + name()) : own;
     }
+
+    /** Deletes the rows that a stream has stored, which would otherwise pile up with each run. */
+    void deleteRows() {
+        if (graphs.state(PUBLISHED + name()) != State.ABSENT) {
+            job.session().delete(GraphId.of(PUBLISHED + name()));
+        }
+    }
+
 
     /** Notes a failure, because one in the calling program leaves no failed graph. */
     void noteFailure() {

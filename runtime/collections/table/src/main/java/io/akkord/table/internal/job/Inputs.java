@@ -1,5 +1,6 @@
 package io.akkord.table.internal.job;
 
+import io.akkord.api.internal.Recorded;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Redaction;
@@ -95,7 +96,10 @@ final class Inputs {
 
     /** Returns the labels of the sources that have no version. */
     List<String> databases() {
-        return plan == null ? List.of() : plan.databases();
+        if (plan != null) {
+            return plan.databases();
+        }
+        return Recorded.patched("the databases of pruned plans") ? fresh.get().databases() : List.of();
     }
 
     private List<String> versions(Query query) {

@@ -1,5 +1,6 @@
 package io.akkord.table.internal.job;
 
+import io.akkord.table.internal.query.Reading;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Task;
@@ -40,12 +41,17 @@ public final class Job<R> {
 
     /** Runs an action that changes nothing outside of Akkord. */
     public static <R> R read(Runner runner, Function<Runner, R> body) {
-        return run(runner, new Plain<>(body, Optional.empty(), false));
+        return run(runner, new Plain<>(body, Optional.empty(), Result.ROWS));
+    }
+
+    /** Runs an action that stores rows under the job's name until the user releases them. */
+    public static <R> R store(Runner runner, Function<Runner, R> body) {
+        return run(runner, new Plain<>(body, Optional.empty(), Result.STORED));
     }
 
     /** Runs an action whose result is that of its main graph, and is therefore known even if its plan was pruned. */
     public static <R> R compute(Runner runner, Function<Runner, Task<R>> body) {
-        return run(runner, new Plain<>(attempt -> attempt.compute(body.apply(attempt)), Optional.empty(), true));
+        return run(runner, new Plain<>(attempt -> attempt.compute(body.apply(attempt)), Optional.empty(), Result.OF_GRAPH));
     }
 
     /**
@@ -54,7 +60,7 @@ public final class Job<R> {
      * @param isOwn see {@link Destination#owns}
      */
     public static <R> R prepare(Runner runner, Predicate<String> isOwn, Function<Runner, R> body) {
-        return run(runner, new Plain<>(body, Optional.of(isOwn), false));
+        return run(runner, new Plain<>(body, Optional.of(isOwn), Result.STORED));
     }
 
     /**
@@ -63,9 +69,11 @@ public final class Job<R> {
      * @param body plans and commits the write that it is given
      */
     public static <W, R> R write(Runner runner, Destination<W, R> destination, BiFunction<Runner, W, R> body) {
-        return runner.name().isEmpty() || hasAttempts(runner)
-                ? new Job<>(runner, new Writing<>(runner, destination, body)).call()
-                : body.apply(once(runner), begin(runner, destination));
+        return Reading.of(
+                runner,
+                () -> runner.name().isEmpty() || hasAttempts(runner)
+                        ? new Job<>(runner, new Writing<>(runner, destination, body)).call()
+                        : body.apply(once(runner), begin(runner, destination)));
     }
 
     /** Begins the only write of a body that {@link #prepare} runs. */
@@ -74,9 +82,11 @@ public final class Job<R> {
     }
 
     private static <R> R run(Runner runner, Plain<R> action) {
-        return hasAttempts(runner)
-                ? new Job<>(runner, action).call()
-                : action.body().apply(once(runner));
+        return Reading.of(
+                runner,
+                () -> hasAttempts(runner)
+                        ? new Job<>(runner, action).call()
+                        : action.body().apply(once(runner)));
     }
 
     /** Keeps the actions that a body calls from becoming jobs of their own. */
@@ -218,11 +228,30 @@ public final class Job<R> {
         if (!changes.isEmpty()) {
             refuse(String.join(", and ", changes.stream().distinct().toList()));
         }
-        origin.inputs().stream()
+        return !isFinishing && isRerunForDatabase(origin);
+    }
+
+    /** A database has no version to compare. A query is therefore repeated, but what the job has stored stays done. */
+    private boolean isRerunForDatabase(Attempt origin) {
+        if (hasRerun || (action.lasts() && !runner.rerunsIfChanged())) {
+            return false;
+        }
+        Optional<String> database = origin.inputs().stream()
                 .flatMap(inputs -> inputs.databases().stream())
-                .distinct()
-                .forEach(database -> warn("changes in " + database + " cannot be detected"));
-        return false;
+                .findFirst();
+        String job = runner.name().orElseThrow();
+        if (database.isEmpty() || !Recorded.patched("the new reading of databases by the table job " + job)) {
+            return false;
+        }
+        if (action.writes()) {
+            throw new GraphRejectedException("the job \"" + job + "\" has written its result, and rerunIfChanged() cannot"
+                    + " tell whether " + database.get() + " has changed; use a new name for each write, or remove"
+                    + " rerunIfChanged() to write once");
+        }
+        if (!action.lasts()) {
+            attempt.deleteRows();
+        }
+        return true;
     }
 
     /** A workflow that has gone on with such a result must do so again when it is replayed. */
@@ -245,9 +274,21 @@ public final class Job<R> {
         }
     }
 
-    /** @param isResultOfGraph whether the body returns the result of its main graph */
-    private record Plain<R>(Function<Runner, R> body, Optional<Predicate<String>> isOwn, boolean isResultOfGraph)
+    /** What the body of a {@link Plain} action returns. */
+    private enum Result {
+        ROWS,
+        /** The result of its main graph. */
+        OF_GRAPH,
+        STORED
+    }
+
+    private record Plain<R>(Function<Runner, R> body, Optional<Predicate<String>> isOwn, Result result)
             implements Action<R> {
+        @Override
+        public boolean lasts() {
+            return result == Result.STORED;
+        }
+
         @Override
         public R carryOut(Attempt attempt) {
             return body.apply(attempt.runner());
@@ -265,7 +306,7 @@ public final class Job<R> {
 
         @Override
         public Optional<R> recover(Attempt attempt) {
-            return isResultOfGraph
+            return result == Result.OF_GRAPH
                     ? new NamedGraphs(attempt.runner().session()).result(attempt.name())
                     : Optional.empty();
         }

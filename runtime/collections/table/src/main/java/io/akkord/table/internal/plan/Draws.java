@@ -1,5 +1,7 @@
 package io.akkord.table.internal.plan;
 
+import java.util.stream.Stream;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.api.StableHash;
 import io.akkord.table.internal.operand.Syntax;
@@ -14,7 +16,8 @@ import java.util.Map;
 
 /**
  * Makes {@code random()} a hash of a seed and the number of the row, so that all queries see the same value. Each call is
- * marked before the engine plans, in a way that keeps its meaning, and is replaced where the plan has it.
+ * marked before the engine plans, in a way that keeps its meaning, and is replaced where the plan has it. A sample without a
+ * seed gets one.
  */
 final class Draws {
     private static final long FIRST_MARK = 987_654_321_000L;
@@ -38,11 +41,34 @@ final class Draws {
                 seeds.add(StableHash.draw(seed, seeds.size() - first) >>> 1);
                 return syntax.build("least(random(), " + (FIRST_MARK + seeds.size() - 1) + ")");
             });
-            return seeds.size() == first ? select : "FROM (" + syntax.dialect().printQuery(marked) + ") OFFSET 0";
+            List<ObjectNode> samples = samplesWithoutSeed(marked).toList();
+            for (int i = 0; i < samples.size(); i++) {
+                samples.get(i).put("seed", StableHash.draw(~seed, i) >>> (Integer.SIZE + 1));
+            }
+            if (seeds.size() == first) {
+                return samples.isEmpty() ? select : syntax.dialect().printQuery(marked);
+            }
+            return "FROM (" + syntax.dialect().printQuery(marked) + ") OFFSET 0";
         } catch (NotDistributable unreadable) {
             // The engine says what is wrong with it when it is planned.
             return select;
         }
+    }
+
+    /** Each round of a recursion must choose other rows. */
+    private static Stream<ObjectNode> samplesWithoutSeed(JsonNode tree) {
+        if (Fallbacks.isRecursion(tree)) {
+            return Stream.empty();
+        }
+        Stream<ObjectNode> inner = Trees.elements(tree).flatMap(Draws::samplesWithoutSeed);
+        return tree.path("sample") instanceof ObjectNode sample && sample.path("seed").asLong(-1) < 0
+                ? Stream.concat(inner, Stream.of(sample))
+                : inner;
+    }
+
+    /** Whether the result of a node depends on the numbers of its rows. */
+    static boolean needsNumbers(JsonNode node) {
+        return isDraw(node) || node.hasNonNull("sample");
     }
 
     /** Whether one call in a node stands for several values in a row, or several calls may stand for one key. */

@@ -28,7 +28,7 @@ record OrderUse(Dialect dialect, boolean isTotal) {
 
     /** A random value belongs to a row's number, so every row needs one. */
     OrderUse within(JsonNode select) {
-        return isTotal || !draws(select) ? this : new OrderUse(dialect, true);
+        return isTotal || !(draws(select) || select.hasNonNull("sample")) ? this : new OrderUse(dialect, true);
     }
 
     private static boolean draws(JsonNode select) {
@@ -115,7 +115,7 @@ record OrderUse(Dialect dialect, boolean isTotal) {
 
     /** Whether the engine alone would lose the order of the rows, or their random values, at a node. */
     static boolean needsPlanner(JsonNode node) {
-        return Trees.is(node, "WINDOW") || Draws.isDraw(node);
+        return Trees.is(node, "WINDOW") || Draws.needsNumbers(node);
     }
 
     /** For an entry of WITH, wherever a query or a table reads it. */

@@ -45,7 +45,7 @@ public final class Planner {
      * @param definitions the last is the result
      * @param partitionBytes about so much is given to one task
      * @param ordersAllRows whether the rows of joins, groupings and set operations get an order too
-     * @param seeds of the selects that call {@code random()}, by their places
+     * @param seeds of the selects that call {@code random()} or take a sample, by their places
      */
     public record Request(
             List<Definition> definitions,

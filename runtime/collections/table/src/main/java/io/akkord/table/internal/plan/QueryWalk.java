@@ -91,7 +91,7 @@ record QueryWalk(
     /** The engine has left only those that should be computed once. */
     private QueryWalk withCommonTable(JsonNode entry, JsonNode query, boolean needsOrder) {
         String name = entry.path("key").asText();
-        OrderUse use = Trees.contains(query, Draws::isDraw) ? new OrderUse(dialect, true) : orderUse;
+        OrderUse use = Trees.contains(query, Draws::needsNumbers) ? new OrderUse(dialect, true) : orderUse;
         Ordered table = using(use)
                 .walk(entry.at("/value/query_node"), use.ofCommonTable(name, query, needsOrder))
                 .arranged(stages);

@@ -62,7 +62,7 @@ final class SelectWalk {
                         scan, groups || !windows.isEmpty() || !drawsIn(upper).isEmpty(), modifiers));
         Ordered grouped = filter(groups ? group(drawn(rows, calls), calls, needsOrder) : rows, "having");
         return modifiers.apply(
-                filter(windows(drawn(grouped, upper), windows, limits), "qualify"),
+                filter(windows(drawn(grouped, upper), windows, limits, needsOrder), "qualify"),
                 scope.expressions(select.path("select_list")),
                 needsOrder);
     }
@@ -143,13 +143,12 @@ final class SelectWalk {
         if (!sample.isObject()) {
             return input;
         }
-        Ordered arranged = input.arranged(query.stages());
-        return arranged.after(new Sample(
+        return new Sample(
                         sample.path("method").asText(),
                         sample.at("/sample_size/value").asText(),
                         sample.path("is_percentage").asBoolean(),
                         sample.path("seed").asLong())
-                .of(arranged.rows(), query.stages()));
+                .of(input, query.stages());
     }
 
     private Ordered group(Ordered input, Set<JsonNode> calls, boolean needsOrder) {
@@ -186,7 +185,7 @@ final class SelectWalk {
         return aggregate;
     }
 
-    private Ordered windows(Ordered input, Set<JsonNode> windows, Map<Integer, Long> limits) {
+    private Ordered windows(Ordered input, Set<JsonNode> windows, Map<Integer, Long> limits, boolean needsOrder) {
         if (windows.isEmpty()) {
             return input;
         }
@@ -195,6 +194,9 @@ final class SelectWalk {
             rows = input.unordered();
         } else if (windows.stream().allMatch(WindowOrder::keepsPlaces)) {
             rows = input.arranged(query.stages());
+        } else if (!Modifiers.readOrder(select, needsOrder)
+                && WindowOrder.tieOnlyEqualRows(windows, input.rows().fields(), scope)) {
+            rows = input.unordered();
         } else {
             rows = input.pinned(query.stages());
         }
@@ -210,6 +212,7 @@ final class SelectWalk {
                     (column, limit) -> scope.lookUp(select.path("select_list").path(column))
                             .ifPresent(field -> limited.put(field, limit)));
         }
-        return rows.after(new Windows(query.stages()).extend(rows.rows(), calls, limited));
+        Ordered result = rows.after(new Windows(query.stages()).extend(rows.rows(), calls, limited));
+        return rows.isSorted() && Windows.leaveRangesOf(rows.sortKeys(), calls) ? result.inRanges() : result;
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.table.internal.plan;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -63,6 +64,21 @@ public final class WindowOrder {
                 && window.path("orders").isEmpty()
                 && window.path("arg_orders").isEmpty();
     }
+
+    /** Whether all calls have the same keys, and rows that are equal in these are equal in all fields. */
+    static boolean tieOnlyEqualRows(Set<JsonNode> windows, List<Field> fields, Scope scope) {
+        JsonNode first = windows.iterator().next();
+        return windows.stream()
+                        .allMatch(window -> window.path("partitions").equals(first.path("partitions"))
+                                && window.path("orders").equals(first.path("orders")))
+                && Stream.concat(
+                                Trees.elements(first.path("partitions")),
+                                Trees.elements(first.path("orders")).map(order -> order.path("expression")))
+                        .flatMap(key -> scope.lookUp(key).stream())
+                        .toList()
+                        .containsAll(fields);
+    }
+
 
     static boolean isByPosition(JsonNode window, Scope scope) {
         return scope.lookUp(window.at("/orders/0/expression"))

@@ -1,5 +1,7 @@
 package io.akkord.table.internal.query;
 
+import io.akkord.table.internal.stage.Plan;
+import java.util.BitSet;
 import io.akkord.api.Task;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.plan.Definition;
@@ -50,9 +52,45 @@ final class Definitions {
         return List.copyOf(seeds.values());
     }
 
+    /** A stage does not tell which select a call comes from, so all that have such a call count. */
+    List<Reading.Unrepeatable> unrepeatableIn(Plan plan) {
+        if (seeds.isEmpty()) {
+            return List.of();
+        }
+        Set<Chance> left = EnumSet.noneOf(Chance.class);
+        plan.stages().forEach(stage -> left.addAll(Chance.in(stage.select())));
+        List<Reading.Unrepeatable> found = new ArrayList<>();
+        seeds.forEach((place, seed) -> seed.chances().stream()
+                .filter(chance -> chance.showsIn(left))
+                .findFirst()
+                .ifPresent(chance -> found.add(new Reading.Unrepeatable(seed, chance, evaluations(place)))));
+        return found;
+    }
+
+    /** The engine computes a select once for the result, and once for each query on partitions that reads it. */
+    private int evaluations(int select) {
+        BitSet readers = new BitSet();
+        readers.set(select);
+        int count = 0;
+        for (int place = select + 1; place < all.size(); place++) {
+            switch (all.get(place)) {
+                case Definition.Select other ->
+                    readers.set(place, other.tables().stream().anyMatch(table -> readers.get(table.definition())));
+                case Definition.EachPartition each when readers.get(each.input()) -> count++;
+                default -> {}
+            }
+        }
+        return count + (readers.get(all.size() - 1) ? 1 : 0);
+    }
+
+
     Planner.Request request(long partitionBytes) {
         Map<Integer, Long> numbers = new TreeMap<>();
-        seeds.forEach((place, seed) -> numbers.put(place, seed.number()));
+        seeds.forEach((place, seed) -> {
+            if (Seed.isReadBy(((Definition.Select) all.get(place)).sql())) {
+                numbers.put(place, seed.number());
+            }
+        });
         return new Planner.Request(List.copyOf(all), bindings(), partitionBytes, ordersAllRows, numbers);
     }
 

@@ -54,12 +54,12 @@ public final class Origin {
         return List.copyOf(origins);
     }
 
-    /** Fails if overwriting a file or directory with these rows would undo what another program has written there. */
+    /** Fails if overwriting a file or directory with these rows would undo what was written there since. */
     public static void requireCurrent(Runner writer, Relation rows, String url) {
         within(rows).forEach(origin -> origin.check(Location.of(url), writer.notices()));
     }
 
-    /** A program may restore what it has cached, so its own writes cause only a warning. */
+    /** Tells the writes of the same session from those of others. */
     public static void noteWrite(Runner writer, String url) {
         List<Origin> all;
         synchronized (IN_USE) {
@@ -80,10 +80,11 @@ public final class Origin {
             return;
         }
         String place = Redaction.message(target.toString());
-        if (rewritten.stream().noneMatch(own -> own.contains(target) || target.contains(own))
-                && (runner.name().isEmpty() || isStrict(target))) {
-            throw new TableException(place + " was changed by another writer after rows were cached from it, and keeps"
-                    + " that writer's data; cache the rows again, or delete it first to discard that data");
+        boolean isOwn = rewritten.stream().anyMatch(own -> own.contains(target) || target.contains(own));
+        if ((!isOwn && runner.name().isEmpty()) || isStrict(target)) {
+            throw new TableException(place + " was changed by " + (isOwn ? "this program" : "another writer")
+                    + " after rows were cached from it, and keeps that data; cache the rows again, or call"
+                    + " discardChanges() on the writer to replace it");
         }
         notices.warn(place + " is overwritten with rows that were cached from it before it last changed; cache them"
                 + " again if that change is to be kept");

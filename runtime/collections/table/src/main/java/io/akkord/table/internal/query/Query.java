@@ -23,6 +23,7 @@ public final class Query {
     private final Optional<StageGraph> graph;
     private final List<SourceUse> sources;
     private final List<TableSource> scanned;
+    private final List<Reading.Unrepeatable> unrepeatable;
 
     private Query(Definitions definitions, long partitionBytes, Planner.Answer answer) {
         this.request = definitions.request(partitionBytes);
@@ -30,6 +31,7 @@ public final class Query {
         this.plan = answer.plan();
         this.sources = definitions.uses(answer);
         this.scanned = definitions.scanned();
+        this.unrepeatable = definitions.unrepeatableIn(plan);
         this.leaves = definitions.leaves(answer);
         this.graph = adapts() ? Optional.empty() : Optional.of(new StageGraph(plan, definitions.bindings(), leaves));
     }
@@ -124,6 +126,11 @@ public final class Query {
     public List<TableSource> scanned() {
         return scanned;
     }
+
+    List<Reading.Unrepeatable> unrepeatable() {
+        return unrepeatable;
+    }
+
 
     /** The labels of the databases that the query reads. */
     public List<String> databases() {

@@ -201,9 +201,14 @@ public record Runner(
         return name;
     }
 
-    /** Plans an action that reads rows, and reports those that it will skip. */
+    /**
+     * Plans an action that reads rows, and reports those that it will skip.
+     *
+     * @param adapts false if the caller takes the tasks of the partitions
+     */
     public Query planReading(Relation relation, boolean adapts) {
         Query query = plan(relation, adapts);
+        Reading.claim(query, !adapts);
         skippedBy(query).forEach(source -> source.reports().forEach(notices::warn));
         return query;
     }

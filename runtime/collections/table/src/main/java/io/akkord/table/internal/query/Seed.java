@@ -1,30 +1,55 @@
 package io.akkord.table.internal.query;
 
+import io.akkord.table.internal.function.MacroBinding;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Set;
 import io.akkord.api.StableHash;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.engine.Workspace;
-import io.akkord.table.internal.source.sql.SqlTokens;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides the values of {@code random()} in one select. It stays with the client, which tells the planner its number. */
+/**
+ * Decides the values of {@code random()} and the samples of one select. It stays with the client, which tells the planner its
+ * number. For the values that no number can decide, it remembers the {@link Reading} that has drawn them.
+ */
 public final class Seed implements Binding {
+    private final Set<Chance> chances;
     private volatile long number;
+    private volatile AtomicReference<@Nullable Object> reader = new AtomicReference<>();
 
-    private Seed(long number) {
+    private Seed(Set<Chance> chances, long number) {
+        this.chances = chances;
         this.number = number;
     }
 
-    /** Returns the bindings of a new select, with a seed if it needs one. */
-    public static List<Binding> addedTo(List<Binding> bindings, String sql) {
-        return new SqlTokens(sql).mayCall("random") && Recorded.patched("the seeds of tables")
-                ? Stream.concat(bindings.stream(), Stream.of(new Seed(StableHash.of(Recorded.name("seed")))))
-                        .toList()
-                : bindings;
+    /** Gives a new select a seed if it or one of its macros needs one. */
+    static Relation.Select addedTo(Relation.Select select) {
+        Set<Chance> chances = Chance.in(select.sql());
+        for (Binding binding : select.bindings()) {
+            if (binding instanceof MacroBinding macro) {
+                chances.addAll(Chance.in(macro.definition()));
+            }
+        }
+        if ((chances.isEmpty() && !Chance.samples(select.sql())) || !Recorded.patched("the seeds of tables")) {
+            return select;
+        }
+        Seed seed = new Seed(chances, StableHash.of(Recorded.name("seed")));
+        return new Relation.Select(
+                select.sql(),
+                select.tables(),
+                Stream.concat(select.bindings().stream(), Stream.of(seed)).toList(),
+                select.columnUse());
+    }
+
+    /** Whether the planner has a use for the number of a select's seed. */
+    static boolean isReadBy(String sql) {
+        return Chance.in(sql).contains(Chance.RANDOM) || Chance.samples(sql);
     }
 
     static Optional<Seed> of(Relation relation) {
@@ -38,7 +63,10 @@ public final class Seed implements Binding {
 
     /** Gives a select that was made again the values of the former one. */
     static void passOn(Relation former, Relation present) {
-        of(former).ifPresent(old -> of(present).ifPresent(seed -> seed.number = old.number));
+        of(former).ifPresent(old -> of(present).ifPresent(seed -> {
+            seed.number = old.number;
+            seed.reader = old.reader;
+        }));
     }
 
     /**
@@ -58,6 +86,15 @@ public final class Seed implements Binding {
     long number() {
         return number;
     }
+
+    Set<Chance> chances() {
+        return chances;
+    }
+
+    AtomicReference<@Nullable Object> reader() {
+        return reader;
+    }
+
 
     @Override
     public void bind(Workspace workspace) {

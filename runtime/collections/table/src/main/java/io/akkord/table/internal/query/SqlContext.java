@@ -33,6 +33,11 @@ public record SqlContext(ZoneId zone, List<Macro> macros) {
                         .toList());
     }
 
+    /** Returns the relation of a new table, with its macros and its seed. */
+    public Relation.Select table(Relation.Select select) {
+        return Seed.addedTo(withMacros(select));
+    }
+
     /** Adds the macros that a query calls, and the tables that these read. */
     public Relation.Select withMacros(Relation.Select select) {
         if (macros.isEmpty()) {

@@ -1,8 +1,8 @@
 package io.akkord.table.internal.rewrite;
 
 import io.akkord.table.internal.engine.Sql;
-import io.akkord.table.internal.plan.exchange.Determinism;
 import io.akkord.table.internal.plan.exchange.Fragment;
+import io.akkord.table.internal.plan.exchange.Ordered;
 import io.akkord.table.internal.plan.exchange.Ranges;
 import io.akkord.table.internal.plan.exchange.SortKey;
 import io.akkord.table.internal.plan.exchange.Sorts;
@@ -12,94 +12,67 @@ import io.akkord.table.internal.plan.syntax.Expression;
 import io.akkord.table.internal.plan.syntax.Field;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 
 /**
- * A USING SAMPLE clause.
+ * A USING SAMPLE clause. Each row draws a hash of the seed and its number, and those with the lowest draws are kept. The
+ * choice thus depends neither on the partitions nor on the columns that a query reads, as that of the engine would.
  *
  * @param method as the engine names it
  * @param size a number of rows, or a percentage
  * @param seed negative if there is none
  */
 public record Sample(String method, String size, boolean inPercent, long seed) {
-    private static final String PLACE = "(" + Summaries.TASK.sql() + " << 40)";
 
-    /** A small input is sampled in one task, where a seed chooses the same rows as in plain DuckDB. */
-    public Fragment of(Fragment input, Stages stages) {
-        return inPercent && seed < 0 && !isExact()
-                ? input.followedBy(clause()).expecting(expectedRows(input)).byPartition(Determinism.NONE)
-                : ofAllPartitions(Ranges.measuredIfFew(stages, input), stages);
-    }
-
-    private boolean isExact() {
-        return method.equals("Reservoir");
-    }
-
-    private double expectedRows(Fragment input) {
-        double amount = Double.parseDouble(size);
-        return inPercent ? input.rows() * amount / 100 : Math.min(input.rows(), amount);
-    }
-
-    private Fragment ofAllPartitions(Fragment input, Stages stages) {
-        double amount = Double.parseDouble(size);
-        double rows = expectedRows(input);
-        if (Ranges.count(stages, input) == 1) {
-            return new Sorts(stages, false).choose(input, List.of(), clause()).expecting(rows);
-        }
+    public Ordered of(Ordered input, Stages stages) {
+        Ordered arranged = input.arranged(stages);
+        Fragment all = Ranges.measuredIfFew(stages, arranged.rows());
         Field draw = stages.fields().fresh("draw");
+        Fragment drawn = drawing(Ranges.count(stages, all) == 1 ? stages.gather(all) : all, draw, stages);
+        double amount = Double.parseDouble(size);
+        double rows = inPercent ? all.rows() * amount / 100 : Math.min(all.rows(), amount);
+        List<SortKey> byDraw = List.of(new SortKey(Expression.of(draw), false, false));
         Fragment sampled;
-        if (inPercent && !isExact()) {
-            sampled = drawing(input, draw).where(Expression.text(draw.sql() + " < " + amount / 100), 1);
+        if (inPercent && !method.equals("Reservoir")) {
+            sampled = drawn.where(Expression.text("(" + draw.sql() + " >> 11) < " + amount / 100 * 0x1p53), 1);
         } else if (!inPercent
-                && stages.fitsOneTask(
-                        input.expecting(amount * input.partitions()).bytes())) {
-            sampled = new Sorts(stages, false)
-                    .top(
-                            drawing(input, draw),
-                            List.of(new SortKey(Expression.of(draw), false, false)),
-                            (long) amount,
-                            0);
+                && stages.fitsOneTask(all.expecting(amount * all.partitions()).bytes())) {
+            sampled = new Sorts(stages, false).top(drawn, byDraw, (long) amount, 0);
         } else {
-            sampled = byQuotas(Summaries.repeatable(stages, input), draw, stages);
+            sampled = firstOf(new Sorts(stages, false).sort(drawn, byDraw), stages);
         }
-        return sampled.keep(input.fields()).expecting(rows);
+        return arranged.after(sampled.keep(all.fields()).expecting(rows));
     }
 
-    private String clause() {
-        return "USING SAMPLE " + method + "(" + size + (inPercent ? " PERCENT)" : " ROWS)")
-                + (seed < 0 ? "" : " REPEATABLE (" + seed + ")");
+    /** The hash is a permutation, so no two rows draw the same. */
+    private Fragment drawing(Fragment rows, Field draw, Stages stages) {
+        if (seed < 0) {
+            return rows.extend(Map.of(draw, new Expression("hash(random())", List.of(), true)));
+        }
+        Field number = stages.fields().fresh("number");
+        return counted(rows, number, stages)
+                .extend(Map.of(draw, Expression.text("hash(xor(hash(%s), hash(%s::BIGINT)))".formatted(number.sql(), seed))));
     }
 
-    private Fragment drawing(Fragment rows, Field draw) {
-        return rows.extend(
-                        Map.of(draw, new Expression(uniform(PLACE + " + row_number() OVER ()"), List.of(), seed < 0)))
-                .byOrder();
+    private Fragment firstOf(Fragment sorted, Stages stages) {
+        Field rank = stages.fields().fresh("rank");
+        Fragment ranked = counted(sorted, rank, stages);
+        if (!inPercent) {
+            return ranked.where(Expression.text(rank.sql() + " <= " + size), 1);
+        }
+        if (ranked.partitions() == 1) {
+            return ranked.followedBy("QUALIFY " + isAmongShare(rank, "count(*) OVER ()"));
+        }
+        Fragment stored = Summaries.repeatable(stages, ranked);
+        Summaries summaries = new Summaries(stages, stored);
+        String condition = isAmongShare(rank, summaries.total(Summaries.Extent.ALL, "count(*)"));
+        return summaries.attachTo(stored).where(Expression.text(condition), 1);
     }
 
-    /** A number from 0 to below 1. The engine's own seed would choose the same places in each partition. */
-    private String uniform(String place) {
-        return seed < 0
-                ? "random()"
-                : "((hash(xor(CAST(%s AS UBIGINT), hash(%s::BIGINT))) >> 11) / %s)".formatted(place, seed, 1L << 53);
+    private String isAmongShare(Field rank, String all) {
+        return rank.sql() + " <= " + Sql.cast(all + " / 100 * " + size, "BIGINT");
     }
 
-    /**
-     * Each partition gives its proportional share. The shares are rounded from one random offset, so they add up to the size
-     * exactly, and each row has the same chance.
-     */
-    private Fragment byQuotas(Fragment rows, Field draw, Stages stages) {
-        Summaries summaries = new Summaries(stages, rows);
-        String all = summaries.total(Summaries.Extent.ALL, "count(*)");
-        String start = summaries.total(Summaries.Extent.BEFORE, "count(*)");
-        String end = all + " - " + summaries.total(Summaries.Extent.AFTER, "count(*)");
-        String offset =
-                summaries.total(Summaries.Extent.ALL, Sql.cast(uniform(PLACE) + " * 1e13", "BIGINT")) + " % " + all;
-        String wanted = Sql.cast(inPercent ? all + " / 100 * " + size : size, "HUGEINT");
-        UnaryOperator<String> upTo = place -> "((%s) * %s + %s) // %s".formatted(place, wanted, offset, all);
-        return summaries
-                .attachTo(drawing(rows, draw))
-                .followedBy("QUALIFY row_number() OVER (ORDER BY %s) <= %s - %s"
-                        .formatted(draw.sql(), upTo.apply(end), upTo.apply(start)))
-                .byPartition(Determinism.NONE);
+    private static Fragment counted(Fragment rows, Field number, Stages stages) {
+        return Ordered.of(rows, true, Ordered.NO_SOURCE).counted(stages, number).rows();
     }
 }

@@ -1,5 +1,7 @@
 package io.akkord.table.internal.rewrite;
 
+import io.akkord.table.internal.engine.Sql;
+import java.util.Collections;
 import io.akkord.table.internal.plan.exchange.Aggregations;
 import io.akkord.table.internal.plan.exchange.Determinism;
 import io.akkord.table.internal.plan.exchange.Fragment;
@@ -58,6 +60,19 @@ public final class Windows {
         return rows;
     }
 
+    /** Whether each partition has one range of an order once the results of the calls are added. */
+    public static boolean leaveRangesOf(List<SortKey> order, List<WindowCall> calls) {
+        List<List<SortKey>> orders = calls.stream()
+                .filter(call -> !call.isTotal())
+                .map(call -> call.over().order())
+                .filter(own -> !own.isEmpty())
+                .toList();
+        return calls.stream().allMatch(call -> call.over().keys().isEmpty())
+                && !orders.isEmpty()
+                && orders.stream().allMatch(own -> Collections.indexOfSubList(order, own) == 0);
+    }
+
+
     private static Collection<List<WindowCall>> groups(List<WindowCall> calls, Function<WindowCall.Over, List<?>> by) {
         Map<List<?>, List<WindowCall>> groups = new LinkedHashMap<>();
         calls.stream()
@@ -73,7 +88,13 @@ public final class Windows {
         if (input.spread().keepsTogether(call.over().keys()) || (limit > FEW_RANKS && kept >= input.rows())) {
             return input;
         }
-        return input.followedBy("QUALIFY " + call.call().sql() + " <= " + limit)
+        WindowCall.Over over = call.over();
+        // The engine keeps the best rows in a heap instead of sorting all, but only for one sort key.
+        String rank = call.function().equals("row_number") && over.order().size() > 1 && !over.keys().isEmpty()
+                ? "row_number() OVER (PARTITION BY %s ORDER BY %s)"
+                        .formatted(Sql.list(over.keys(), Expression::sql), SortKey.asBytes(over.order()))
+                : call.call().sql();
+        return input.followedBy("QUALIFY " + rank + " <= " + limit)
                 .expecting(Math.min(input.rows(), kept))
                 .byPartition(call.function().equals("row_number") ? Determinism.NONE : Determinism.SAME_ROWS);
     }

@@ -1,5 +1,6 @@
 package io.akkord.table.internal.statement;
 
+import io.akkord.table.internal.query.Chance;
 import io.akkord.table.CachedTable;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
@@ -104,13 +105,19 @@ final class Catalog implements AutoCloseable {
     }
 
     Table query(String sql, List<@Nullable Object> values) {
-        // The columns of such a view change with its files.
-        if (resolvedViews.keySet().stream()
-                .anyMatch(view -> DynamicPivot.firstIn(view.sql).isPresent())) {
+        if (resolvedViews.keySet().stream().anyMatch(this::changes)) {
             invalidate();
         }
         return parse(view(sql, values));
     }
+
+    /** The columns of a pivot change with its files, and each statement draws its own random values from a view. */
+    private boolean changes(View view) {
+        return DynamicPivot.firstIn(view.sql).isPresent()
+                || Stream.concat(Stream.of(view.sql), macros.values().stream())
+                        .anyMatch(text -> !Chance.in(text).isEmpty());
+    }
+
 
     void createView(String name, String sql, List<@Nullable Object> values) {
         View view = view(sql, values);

@@ -188,6 +188,24 @@ class JdbcTablesTest {
         assertThat(journalHas(password) || journalHas("open-sesame")).isFalse();
     }
 
+    @Test
+    void aFinishedJobReadsTheDatabaseAgainUnlessItHasStoredItsRows() {
+        Table changing = read("SELECT gen_random_uuid()::text AS value", login);
+        String out = directory.resolve("loaded").toString();
+
+        assertThat(changing.named("rows").rows()).isNotEqualTo(changing.named("rows").rows());
+        assertThat(changing.named("stream").stream().toList())
+                .isNotEqualTo(changing.named("stream").stream().toList());
+        assertThat(changing.named("cache").cache().rows())
+                .isEqualTo(changing.named("cache").cache().rows())
+                .isNotEqualTo(changing.named("cache").rerunIfChanged().cache().rows());
+        assertThat(changing.named("load").write().parquet(out))
+                .isEqualTo(changing.named("load").write().parquet(out));
+        assertThatThrownBy(() -> changing.named("load").rerunIfChanged().write().parquet(out))
+                .hasMessageContainingAll("cannot tell whether jdbc:postgresql", "new name");
+    }
+
+
     private static JdbcOptions loginBy(String file, String password) throws IOException {
         return JdbcOptions.DEFAULT
                 .withUser(server.access().user())

@@ -1,5 +1,6 @@
 package io.akkord.table.internal.plan.exchange;
 
+import io.akkord.table.internal.stage.Input;
 import io.akkord.table.internal.plan.syntax.Expression;
 import io.akkord.table.internal.plan.syntax.Field;
 import java.util.Comparator;
@@ -21,6 +22,9 @@ public record Ordered(Fragment rows, List<Key> keys, boolean tiesAsStored, int s
     /** The source of rows that come from no table. */
     public static final int NO_SOURCE = Integer.MAX_VALUE;
 
+    /** The bits of a position that count within a partition. The higher ones number the partitions. */
+    static final int ROW_BITS = 40;
+
     private static final String ROW_NUMBER = "row_number() OVER ()";
 
     /** Where a key comes from. */
@@ -32,8 +36,26 @@ public record Ordered(Fragment rows, List<Key> keys, boolean tiesAsStored, int s
         OTHER
     }
 
-    /** @param source keeps the keys of joined tables in the order of the query, whichever side the engine puts first */
-    public record Key(SortKey sort, Kind kind, int source) {
+    /**
+     * @param source keeps the keys of joined tables in the order of the query, whichever side the engine puts first
+     * @param partitions among how many the rows were last divided by ranges of this key; 0 if they never were
+     * @param inputs those of the stage that had these ranges
+     */
+    public record Key(SortKey sort, Kind kind, int source, int partitions, List<Input> inputs) {
+        Key(SortKey sort, Kind kind, int source) {
+            this(sort, kind, source, 0, List.of());
+        }
+
+        Key dividing(Fragment rows) {
+            return new Key(sort, kind, source, rows.partitions(), rows.inputs());
+        }
+
+        boolean divides(Fragment rows) {
+            return partitions == rows.partitions()
+                    && !inputs.isEmpty()
+                    && rows.inputs().containsAll(inputs);
+        }
+
         Field field() {
             return sort.value().asField().orElseThrow();
         }
@@ -84,6 +106,16 @@ public record Ordered(Fragment rows, List<Key> keys, boolean tiesAsStored, int s
         return new Ordered(rows, keys, hasOrder(), source);
     }
 
+    /** The same, knowing that each partition has a range of the order. The first key must not be a position. */
+    public Ordered inRanges() {
+        return new Ordered(
+                rows,
+                Stream.concat(Stream.of(keys.getFirst().dividing(rows)), keys.stream().skip(1))
+                        .toList(),
+                tiesAsStored,
+                source);
+    }
+
     public Ordered unordered() {
         return of(rows, false, source);
     }
@@ -118,8 +150,8 @@ public record Ordered(Fragment rows, List<Key> keys, boolean tiesAsStored, int s
                 .extend(Map.of(
                         position,
                         Expression.text(
-                                isDivided ? "(" + Summaries.TASK.sql() + " << 40) + " + ROW_NUMBER : ROW_NUMBER)));
-        Key key = new Key(ascending(position), isDivided ? Kind.POSITION : Kind.OTHER, source);
+                                isDivided ? "(" + Summaries.TASK.sql() + " << " + ROW_BITS + ") + " + ROW_NUMBER : ROW_NUMBER)));
+        Key key = new Key(ascending(position), isDivided ? Kind.POSITION : Kind.OTHER, source, rows.partitions(), List.of());
         return new Ordered(
                 isDivided || rows.determinism() != Determinism.SAME_ORDER
                         ? numbered.byOrder().guaranteeing(rows.guarantees())
@@ -136,9 +168,14 @@ public record Ordered(Fragment rows, List<Key> keys, boolean tiesAsStored, int s
         }
         Sorts sorts = new Sorts(stages, tiesAsStored);
         Key first = keys.getFirst();
-        Fragment sorted = first.kind() == Kind.POSITION && stages.hasStayed(first.field(), rows.inputs())
-                ? sorts.sortEach(withKeys(), sortKeys())
-                : sorts.sort(withKeys(), sortKeys());
+        Fragment sorted;
+        if (first.divides(rows) || (first.kind() == Kind.POSITION && stages.hasStayed(first.field(), rows.inputs()))) {
+            sorted = sorts.sortEach(withKeys(), sortKeys());
+        } else if (first.kind() == Kind.POSITION && first.partitions() > 1) {
+            sorted = sorts.sortBack(withKeys(), sortKeys(), first.partitions());
+        } else {
+            sorted = sorts.sort(withKeys(), sortKeys());
+        }
         return of(sorted.keep(rows.fields()), true, source);
     }
 

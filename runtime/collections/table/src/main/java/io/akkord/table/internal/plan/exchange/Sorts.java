@@ -4,6 +4,9 @@ import java.util.List;
 
 /** Orders and limits. The order of a table is that of its partitions, and within each that of its rows. */
 public final class Sorts {
+    /** The former partitions can serve as ranges until they have grown so many times. */
+    private static final int MOST_GROWTH = 4;
+
     private final Stages stages;
     private final boolean isStable;
 
@@ -18,6 +21,24 @@ public final class Sorts {
         Fragment rows = Ranges.measuredIfStored(stages, input);
         return sortEach(Ranges.exchange(stages, rows, order, Ranges.count(stages, rows)), order);
     }
+
+    /**
+     * Sorts by a position that tells from which partition each row has come. That gives ranges without a sample, so the rows
+     * need not be stored to be read twice. Rows without a position come last.
+     */
+    Fragment sortBack(Fragment input, List<SortKey> order, int origins) {
+        Fragment rows = stages.fitsOneTask(input.mostBytes() / origins / MOST_GROWTH)
+                ? Ranges.measuredIfFew(stages, input)
+                : stages.measured(input);
+        int readers = Math.min(origins, Ranges.count(stages, rows));
+        if (readers == 1 || !stages.fitsOneTask(rows.bytes() / readers / MOST_GROWTH)) {
+            return sort(rows, order);
+        }
+        String reader = "least((%s >> %s) * %s // %s, %s)"
+                .formatted(order.getFirst().value().sql(), Ordered.ROW_BITS, readers, origins, readers - 1);
+        return sortEach(stages.exchange(rows, reader, readers), order);
+    }
+
 
     Fragment sortEach(Fragment input, List<SortKey> order) {
         return order.isEmpty()
