@@ -327,7 +327,7 @@ class NamedJobsTest extends WithTables {
                 people.select(function.apply(col("name"))).named("names")::rows;
         job.apply(suffixing("!")).run();
 
-        assertOutdated(job.apply(suffixing("?")), "captured", "a lambda in", "NamedJobsTest");
+        assertOutdated(job.apply(suffixing("?")), "already run, but a value that is captured by a lambda in", "NamedJobsTest");
         assertOutdated(job.apply(tables.function(String.class, String.class, String::strip)), "the code of", "strip");
     }
 

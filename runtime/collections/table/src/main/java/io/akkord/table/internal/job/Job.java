@@ -1,5 +1,7 @@
 package io.akkord.table.internal.job;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import io.akkord.table.internal.query.Reading;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphRejectedException;
@@ -22,6 +24,9 @@ import java.util.function.Predicate;
  * that commits or computes the result has the attempt's own name, and all others are {@linkplain Runner#step steps}.
  */
 public final class Job<R> {
+    /** A function or a file that the coordinator names. Its other reasons speak of tasks, which the user has not written. */
+    private static final Pattern CHANGED_PART = Pattern.compile("different graph: (.* (?:is new|has changed|is gone))\\. ");
+
     private final Runner runner;
     private final Action<R> action;
     private Attempt attempt;
@@ -155,9 +160,12 @@ public final class Job<R> {
             return rerun();
         }
         if (isOtherQuery && hasCompleted) {
-            throw new GraphRejectedException("the job \"" + runner.name().orElseThrow()
-                    + "\" has already run with another query or with other columns; use a new name, or call"
-                    + " rerunIfChanged(): " + failure.getMessage());
+            Matcher part = CHANGED_PART.matcher(String.valueOf(failure.getMessage()));
+            boolean isNamed = part.find();
+            throw new GraphRejectedException("the job \"" + runner.name().orElseThrow() + "\" has already run"
+                    + (isNamed ? ", but " + part.group(1) : " with another query or with other columns")
+                    + "; to run it again, use a new name or call rerunIfChanged()"
+                    + (isNamed ? "" : ": " + failure.getMessage()));
         }
         if (isOtherQuery || (hasCompleted && (action.writes() || NamedGraphs.isOfPrunedGraph(failure)))) {
             throw failure;

@@ -189,14 +189,20 @@ final class SelectWalk {
         if (windows.isEmpty()) {
             return input;
         }
+        boolean isSeen = Modifiers.readOrder(select, needsOrder);
         Ordered rows;
         if (windows.stream().allMatch(window -> WindowOrder.isByPosition(window, scope))) {
             rows = input.unordered();
         } else if (windows.stream().allMatch(WindowOrder::keepsPlaces)) {
             rows = input.arranged(query.stages());
-        } else if (!Modifiers.readOrder(select, needsOrder)
-                && WindowOrder.tieOnlyEqualRows(windows, input.rows().fields(), scope)) {
+        } else if (isSeen) {
+            rows = input.pinned(query.stages());
+        } else if (WindowOrder.tieOnlyEqualRows(windows, input.rows().fields(), scope)) {
             rows = input.unordered();
+        } else if (input.tiesAsStored() && limits.isEmpty() && WindowOrder.needOneExchange(windows)) {
+            // The exchange keeps the order within each group, so the numbers need not travel.
+            List<Expression> keys = scope.expressions(windows.iterator().next().path("partitions"));
+            rows = input.after(query.stages().colocate(input.withKeys(), keys)).pinned(query.stages());
         } else {
             rows = input.pinned(query.stages());
         }

@@ -65,6 +65,14 @@ public final class WindowOrder {
                 && window.path("arg_orders").isEmpty();
     }
 
+    /** Whether all calls have the same PARTITION BY, and none could be computed as the total of a group. */
+    static boolean needOneExchange(Set<JsonNode> windows) {
+        JsonNode keys = windows.iterator().next().path("partitions");
+        return !keys.isEmpty()
+                && windows.stream().allMatch(window -> window.path("partitions").equals(keys) && !hasWholeFrame(window));
+    }
+
+
     /** Whether all calls have the same keys, and rows that are equal in these are equal in all fields. */
     static boolean tieOnlyEqualRows(Set<JsonNode> windows, List<Field> fields, Scope scope) {
         JsonNode first = windows.iterator().next();
