@@ -18,7 +18,8 @@ final class Summary {
         List<String> guesses = columns.stream().anyMatch(Summary::isText) && DriftedTypes.mayAllowForNumbersAsText()
                 ? table.in(table.runner.telling(Notices.to(_ -> {}))).guesses()
                 : List.of();
-        Predicate<Column> misleading = column -> isText(column) && DriftedTypes.hasNumbersAsText(column.name(), guesses);
+        Predicate<Column> misleading =
+                column -> isText(column) && DriftedTypes.hasNumbersAsText(column.name(), guesses);
         String figures = Sql.list(columns.size(), i -> figures(columns.get(i), i, !misleading.test(columns.get(i))));
         String rows = Sql.list(columns.size(), i -> row(columns.get(i), i));
         return table.select(List.of(Exprs.expr("count(*) AS total, " + figures)), "", ColumnUse.LISTED_AND_READ)

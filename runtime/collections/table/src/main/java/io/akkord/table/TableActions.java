@@ -311,7 +311,9 @@ public abstract sealed class TableActions permits Table {
      * @throws TableException if the query fails
      */
     public CachedTable cache() {
-        return Job.store(runner, attempt -> CachedTable.of(attempt, relation, self().in(attempt).plan()));
+        return Job.store(
+                runner,
+                attempt -> CachedTable.of(attempt, relation, self().in(attempt).plan()));
     }
 
     /**

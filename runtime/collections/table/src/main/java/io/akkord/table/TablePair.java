@@ -65,8 +65,7 @@ record TablePair(Table left, Table right) {
                 left.runner,
                 left.runner
                         .context()
-                        .table(
-                                query.over(Map.of(LEFT_NAME, left.relation, RIGHT_NAME, right.relation), columnUse)),
+                        .table(query.over(Map.of(LEFT_NAME, left.relation, RIGHT_NAME, right.relation), columnUse)),
                 SchemaCache.ofNames(names));
     }
 

@@ -1,6 +1,5 @@
 package io.akkord.table;
 
-import io.akkord.table.internal.query.Reading;
 import io.akkord.api.Task;
 import io.akkord.api.internal.CheckReturnValue;
 import io.akkord.api.internal.Recorded;
@@ -21,6 +20,7 @@ import io.akkord.table.internal.query.KeptPartitions;
 import io.akkord.table.internal.query.Origin;
 import io.akkord.table.internal.query.Outputs;
 import io.akkord.table.internal.query.Query;
+import io.akkord.table.internal.query.Reading;
 import io.akkord.table.internal.query.Relation;
 import io.akkord.table.internal.query.Runner;
 import io.akkord.table.internal.source.csv.CsvOutput;
@@ -95,7 +95,6 @@ public final class TableWriter {
         return new TableWriter(table, options, true);
     }
 
-
     /** Returns a writer that adds the rows to a Delta Lake table or a database table, which it creates if it is missing. */
     public TableWriter append() {
         return in(Mode.APPEND, List.of(), Condition.ALWAYS);
@@ -161,7 +160,6 @@ public final class TableWriter {
     private TableWriter with(WriteOptions other) {
         return new TableWriter(table, other, discardsChanges);
     }
-
 
     /**
      * Returns a writer that divides the rows into Hive-style subdirectories named {@code column=value}. The partition
@@ -368,8 +366,9 @@ public final class TableWriter {
             return noted(url, file.reporting(() -> rows.writeTo(file::writeOnce)));
         }
         AtomicLong rows = new AtomicLong();
-        file.write(out -> rows.set(Reading.of(table.runner, () -> compute(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetch))
-                .writeTo(content -> content.writeTo(out))));
+        file.write(out -> rows.set(
+                Reading.of(table.runner, () -> compute(format, isArray, CsvOutput.Target.FILE, KeptPartitions::fetch))
+                        .writeTo(content -> content.writeTo(out))));
         return noted(url, rows.get());
     }
 

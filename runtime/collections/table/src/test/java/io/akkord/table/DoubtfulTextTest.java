@@ -90,13 +90,20 @@ class DoubtfulTextTest extends WithTables {
                 {"item": {"name": "jam", "offer": {"price": "n/a"}}, "lines": [{"n": 2, "size": 10}], "codes": [10]}
                 """));
 
-        assertRefused(json.orderBy(Exprs.expr("item.offer.price").asc())::rows, "field 'item'.'offer'.'price'", "row 2", "TRY_CAST");
-        assertRefused(tables.sql("select max(size) from (select unnest(lines, recursive := true) from {0})", json)::rows, "'size'");
+        assertRefused(
+                json.orderBy(Exprs.expr("item.offer.price").asc())::rows,
+                "field 'item'.'offer'.'price'",
+                "row 2",
+                "TRY_CAST");
+        assertRefused(
+                tables.sql("select max(size) from (select unnest(lines, recursive := true) from {0})", json)::rows,
+                "'size'");
         assertRefused(tables.sql("select list_sort(codes) from {0}", json)::rows, "column 'codes'");
         assertRefused(tables.sql("select list_max(codes) from {0}", json)::rows, "column 'codes'");
         assertRefused(tables.sql("select max(lines[1].size) from {0}", json)::rows, "'size'");
         assertThat(lines(tables.sql(
-                        "select min(item.name), max(lines[1].n), max(try_cast(item.offer.price as int)) from {0}", json)))
+                        "select min(item.name), max(lines[1].n), max(try_cast(item.offer.price as int)) from {0}",
+                        json)))
                 .containsExactly("jam 2 9");
         assertThat(json.describe().count()).isEqualTo(3);
         assertThat(lines(json.describe().select("max"))).containsOnly("NULL");

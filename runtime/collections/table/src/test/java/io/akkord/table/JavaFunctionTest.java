@@ -50,7 +50,8 @@ class JavaFunctionTest extends WithTables {
                         times, person)))
                 .containsExactly(
                         "1500-01-01 1900-03-29T02:30:00.000000001 1969-01-01T00:00:00.500Z {id=5, name=0.12345678901234567890123\uD83D\uDE00}");
-        assertRefused(() -> orders.select(times(2).apply(col("price"))).rows(), "takes (BIGINT) is called with (DOUBLE)");
+        assertRefused(
+                () -> orders.select(times(2).apply(col("price"))).rows(), "takes (BIGINT) is called with (DOUBLE)");
         JavaFunction narrow = tables.function(Integer.class, Integer.class, n -> n);
         assertRefused(tables.sql("select {0}(i) from range(1) t(i)", narrow)::rows, "Long for BIGINT", "cast");
         assertRefused(() -> tables.function(Thread.class, String.class, Thread::getName), "cannot accept a Thread");

@@ -323,11 +323,12 @@ class NamedJobsTest extends WithTables {
 
     @Test
     void aFinishedJobSaysWhichOfItsFunctionsDiffers() {
-        Function<JavaFunction, Runnable> job = function ->
-                people.select(function.apply(col("name"))).named("names")::rows;
+        Function<JavaFunction, Runnable> job =
+                function -> people.select(function.apply(col("name"))).named("names")::rows;
         job.apply(suffixing("!")).run();
 
-        assertOutdated(job.apply(suffixing("?")), "already run, but a value that is captured by a lambda in", "NamedJobsTest");
+        assertOutdated(
+                job.apply(suffixing("?")), "already run, but a value that is captured by a lambda in", "NamedJobsTest");
         assertOutdated(job.apply(tables.function(String.class, String.class, String::strip)), "the code of", "strip");
     }
 

@@ -43,7 +43,8 @@ class RandomValuesTest extends WithTables {
     void anotherTableTakesAnotherSample() {
         String sql = "select id from {0} using sample 40 rows";
 
-        assertThat(divided.sql(sql, notes).rows()).isNotEqualTo(divided.sql(sql, notes).rows());
+        assertThat(divided.sql(sql, notes).rows())
+                .isNotEqualTo(divided.sql(sql, notes).rows());
     }
 
     @ParameterizedTest
@@ -61,8 +62,8 @@ class RandomValuesTest extends WithTables {
                 "select (random() * 9)::int as r from {0} group by (random() * 9)::int"
             })
     void valuesThatCannotBeRepeatedAreReadByOneActionOnly(String sql) {
-        Tables macros = tables.withMacro("noise() as random()")
-                .withMacro("few() as table from range(9) t(r) using sample 3");
+        Tables macros =
+                tables.withMacro("noise() as random()").withMacro("few() as table from range(9) t(r) using sample 3");
         Table drawn = sql.contains("{0}") ? macros.sql(sql, people) : macros.sql(sql);
 
         drawn.select("r").rows();
@@ -89,7 +90,9 @@ class RandomValuesTest extends WithTables {
     void oneQueryThatReadsATableTwiceSeesTheSameKeys() {
         Table keyed = notes.with("key", "uuid()");
 
-        assertThat(keyed.select("id", "key").join(keyed.select("key", "text"), "key").count())
+        assertThat(keyed.select("id", "key")
+                        .join(keyed.select("key", "text"), "key")
+                        .count())
                 .isEqualTo(200);
     }
 
@@ -98,7 +101,9 @@ class RandomValuesTest extends WithTables {
         try (SqlSession statements = new SqlSession(tables)) {
             statements.execute("create view keys as select uuid(), random()", List.of());
             List<List<Row>> results = LongStream.range(0, 2)
-                    .mapToObj(_ -> ((StatementResult.OfRows) statements.execute("from keys", List.of())).table().rows())
+                    .mapToObj(_ -> ((StatementResult.OfRows) statements.execute("from keys", List.of()))
+                            .table()
+                            .rows())
                     .toList();
 
             assertThat(results).doesNotHaveDuplicates();

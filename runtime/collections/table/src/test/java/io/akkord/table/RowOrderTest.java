@@ -61,18 +61,24 @@ class RowOrderTest extends WithTables {
         assertThat(moved.explain()).contains(">> 40").doesNotContain("SAMPLE");
         assertThat(moved.rows()).map(row -> row.getLong("day")).hasSize(600).isSorted();
         assertThat(sorted.explain()).containsOnlyOnce("SAMPLE");
-        assertThat(sorted.rows()).map(row -> 600 * row.getLong("sold") + row.getLong("day")).hasSize(600).isSorted();
+        assertThat(sorted.rows())
+                .map(row -> 600 * row.getLong("sold") + row.getLong("day"))
+                .hasSize(600)
+                .isSorted();
     }
 
     @Test
     void theOrderDecidesTheTiesOfAWindowWhoseRowsAreOnlyAggregated() {
-        
-        assertThat(lines(divided.sql("select count_if(d < day), count_if(d > day) from (select day, lag(day) over (partition by shop, sold % 2 order by shop) d from {0})", sales)))
+
+        assertThat(lines(divided.sql(
+                        "select count_if(d < day), count_if(d > day) from (select day, lag(day) over (partition by shop, sold % 2 order by shop) d from {0})",
+                        sales)))
                 .containsExactly("500 0");
-        assertThat(lines(divided.sql("select max(day) from (from {0} qualify row_number() over (partition by shop order by shop + 1) <= 2)", sales)))
+        assertThat(lines(divided.sql(
+                        "select max(day) from (from {0} qualify row_number() over (partition by shop order by shop + 1) <= 2)",
+                        sales)))
                 .containsExactly("99");
     }
-
 
     @Test
     void subqueriesAndListsKeepTheOrderOfTheRowsThatTheyFilterOrExtend() {

@@ -1,6 +1,5 @@
 package io.akkord.execution.operation;
 
-import java.nio.ByteBuffer;
 import io.akkord.api.Portable;
 import io.akkord.api.internal.ApiAccess;
 import io.akkord.api.internal.OldData;
@@ -18,6 +17,7 @@ import io.akkord.execution.value.OldValues;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.layout.Classless;
 import io.akkord.execution.value.type.UndecodableException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;

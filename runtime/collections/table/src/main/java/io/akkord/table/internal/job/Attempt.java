@@ -1,7 +1,7 @@
 package io.akkord.table.internal.job;
 
-import io.akkord.api.GraphId;
 import io.akkord.api.AkkordException;
+import io.akkord.api.GraphId;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.job.NamedGraphs.State;
 import io.akkord.table.internal.query.Query;
@@ -138,7 +138,6 @@ final class Attempt implements Runner.Observer {
             job.session().delete(GraphId.of(PUBLISHED + name()));
         }
     }
-
 
     /** Notes a failure, because one in the calling program leaves no failed graph. */
     void noteFailure() {

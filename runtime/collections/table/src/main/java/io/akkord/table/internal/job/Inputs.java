@@ -1,8 +1,8 @@
 package io.akkord.table.internal.job;
 
-import io.akkord.api.internal.Recorded;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.api.internal.Redaction;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.internal.lake.LakeTableSource;

@@ -1,14 +1,12 @@
 package io.akkord.table.internal.job;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import io.akkord.table.internal.query.Reading;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.job.NamedGraphs.State;
 import io.akkord.table.internal.query.Notices;
+import io.akkord.table.internal.query.Reading;
 import io.akkord.table.internal.query.Runner;
 import io.akkord.table.schema.TableException;
 import java.util.ArrayList;
@@ -17,6 +15,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * One call of an action. It resumes the latest {@link Attempt} under the runner's name, or makes a further one if that has
@@ -25,7 +25,8 @@ import java.util.function.Predicate;
  */
 public final class Job<R> {
     /** A function or a file that the coordinator names. Its other reasons speak of tasks, which the user has not written. */
-    private static final Pattern CHANGED_PART = Pattern.compile("different graph: (.* (?:is new|has changed|is gone))\\. ");
+    private static final Pattern CHANGED_PART =
+            Pattern.compile("different graph: (.* (?:is new|has changed|is gone))\\. ");
 
     private final Runner runner;
     private final Action<R> action;
@@ -56,7 +57,9 @@ public final class Job<R> {
 
     /** Runs an action whose result is that of its main graph, and is therefore known even if its plan was pruned. */
     public static <R> R compute(Runner runner, Function<Runner, Task<R>> body) {
-        return run(runner, new Plain<>(attempt -> attempt.compute(body.apply(attempt)), Optional.empty(), Result.OF_GRAPH));
+        return run(
+                runner,
+                new Plain<>(attempt -> attempt.compute(body.apply(attempt)), Optional.empty(), Result.OF_GRAPH));
     }
 
     /**
@@ -252,7 +255,8 @@ public final class Job<R> {
             return false;
         }
         if (action.writes()) {
-            throw new GraphRejectedException("the job \"" + job + "\" has written its result, and rerunIfChanged() cannot"
+            throw new GraphRejectedException("the job \"" + job
+                    + "\" has written its result, and rerunIfChanged() cannot"
                     + " tell whether " + database.get() + " has changed; use a new name for each write, or remove"
                     + " rerunIfChanged() to write once");
         }

@@ -1,8 +1,7 @@
 package io.akkord.table.internal.plan;
 
-import java.util.stream.Stream;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.api.StableHash;
 import io.akkord.table.internal.operand.Syntax;
 import io.akkord.table.internal.plan.syntax.Dialect;
@@ -13,6 +12,7 @@ import io.akkord.table.internal.plan.syntax.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Makes {@code random()} a hash of a seed and the number of the row, so that all queries see the same value. Each call is
@@ -61,7 +61,8 @@ final class Draws {
             return Stream.empty();
         }
         Stream<ObjectNode> inner = Trees.elements(tree).flatMap(Draws::samplesWithoutSeed);
-        return tree.path("sample") instanceof ObjectNode sample && sample.path("seed").asLong(-1) < 0
+        return tree.path("sample") instanceof ObjectNode sample
+                        && sample.path("seed").asLong(-1) < 0
                 ? Stream.concat(inner, Stream.of(sample))
                 : inner;
     }

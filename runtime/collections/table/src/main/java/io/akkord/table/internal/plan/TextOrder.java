@@ -1,18 +1,18 @@
 package io.akkord.table.internal.plan;
 
-import io.akkord.table.internal.source.file.ColumnNames;
-import io.akkord.table.internal.value.SqlType;
-import java.util.LinkedHashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.plan.exchange.StoredTable;
 import io.akkord.table.internal.plan.syntax.Trees;
+import io.akkord.table.internal.source.file.ColumnNames;
 import io.akkord.table.internal.source.file.DriftedTypes;
 import io.akkord.table.internal.value.Names;
+import io.akkord.table.internal.value.SqlType;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 /**
  * Refuses a query that depends on the order of a column whose numbers are read as text, because 9
  * would silently be greater than 10. It follows such columns through the engine's plan until a cast or a function changes them.
- * 
  */
 final class TextOrder {
     private static final Set<String> PASSING_FUNCTIONS = Set.of(
@@ -42,7 +41,6 @@ final class TextOrder {
             "list",
             "unnest",
             "cast_to_type",
-            
             "trim");
     private static final Pattern EXTRACTING_FUNCTION = Pattern.compile("(list|array|struct)_extract(_at)?");
     private static final Pattern ORDERING_FUNCTION =
@@ -132,7 +130,10 @@ final class TextOrder {
                 .toList();
         for (int i = 0; i < columns.size() && !guesses.isEmpty(); i++) {
             int place = i;
-            Mixed.of(List.of(columns.get(i).name()), SqlType.parse(columns.get(i).type()), guesses)
+            Mixed.of(
+                            List.of(columns.get(i).name()),
+                            SqlType.parse(columns.get(i).type()),
+                            guesses)
                     .ifPresent(why -> mixed.put(place, why));
         }
         return mixed;
@@ -202,8 +203,9 @@ final class TextOrder {
         Optional<Mixed> mixed =
                 ordered(tree).flatMap(value -> originOf(value).stream()).findFirst();
         if (mixed.isPresent()) {
-            throw new TableException("The " + mixed.get().why() + ", in which 9 is greater than 10. To sort or compare it, cast"
-                    + " it in the query, as with TRY_CAST(... AS DOUBLE), or choose its type with the option types");
+            throw new TableException(
+                    "The " + mixed.get().why() + ", in which 9 is greater than 10. To sort or compare it, cast"
+                            + " it in the query, as with TRY_CAST(... AS DOUBLE), or choose its type with the option types");
         }
         tree.forEach(this::refuseOrder);
     }

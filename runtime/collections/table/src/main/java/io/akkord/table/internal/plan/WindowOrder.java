@@ -1,6 +1,5 @@
 package io.akkord.table.internal.plan;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +9,7 @@ import io.akkord.table.internal.plan.syntax.Scope;
 import io.akkord.table.internal.plan.syntax.Trees;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Lets the order of a table decide among the rows that the ORDER BY of a window leaves tied. */
 public final class WindowOrder {
@@ -69,9 +69,9 @@ public final class WindowOrder {
     static boolean needOneExchange(Set<JsonNode> windows) {
         JsonNode keys = windows.iterator().next().path("partitions");
         return !keys.isEmpty()
-                && windows.stream().allMatch(window -> window.path("partitions").equals(keys) && !hasWholeFrame(window));
+                && windows.stream()
+                        .allMatch(window -> window.path("partitions").equals(keys) && !hasWholeFrame(window));
     }
-
 
     /** Whether all calls have the same keys, and rows that are equal in these are equal in all fields. */
     static boolean tieOnlyEqualRows(Set<JsonNode> windows, List<Field> fields, Scope scope) {
@@ -86,7 +86,6 @@ public final class WindowOrder {
                         .toList()
                         .containsAll(fields);
     }
-
 
     static boolean isByPosition(JsonNode window, Scope scope) {
         return scope.lookUp(window.at("/orders/0/expression"))

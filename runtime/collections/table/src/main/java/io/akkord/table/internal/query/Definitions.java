@@ -1,7 +1,5 @@
 package io.akkord.table.internal.query;
 
-import io.akkord.table.internal.stage.Plan;
-import java.util.BitSet;
 import io.akkord.api.Task;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.plan.Definition;
@@ -11,7 +9,9 @@ import io.akkord.table.internal.scan.Selection;
 import io.akkord.table.internal.source.TableFacts;
 import io.akkord.table.internal.source.TableSource;
 import io.akkord.table.internal.stage.Input;
+import io.akkord.table.internal.stage.Plan;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -82,7 +82,6 @@ final class Definitions {
         }
         return count + (readers.get(all.size() - 1) ? 1 : 0);
     }
-
 
     Planner.Request request(long partitionBytes) {
         Map<Integer, Long> numbers = new TreeMap<>();

@@ -131,7 +131,6 @@ public final class Query {
         return unrepeatable;
     }
 
-
     /** The labels of the databases that the query reads. */
     public List<String> databases() {
         return leaves.values().stream()

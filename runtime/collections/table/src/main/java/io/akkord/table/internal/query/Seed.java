@@ -1,18 +1,18 @@
 package io.akkord.table.internal.query;
 
-import io.akkord.table.internal.function.MacroBinding;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Set;
 import io.akkord.api.StableHash;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.engine.Workspace;
+import io.akkord.table.internal.function.MacroBinding;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the values of {@code random()} and the samples of one select. It stays with the client, which tells the planner its
@@ -63,10 +63,11 @@ public final class Seed implements Binding {
 
     /** Gives a select that was made again the values of the former one. */
     static void passOn(Relation former, Relation present) {
-        of(former).ifPresent(old -> of(present).ifPresent(seed -> {
-            seed.number = old.number;
-            seed.reader = old.reader;
-        }));
+        of(former)
+                .ifPresent(old -> of(present).ifPresent(seed -> {
+                    seed.number = old.number;
+                    seed.reader = old.reader;
+                }));
     }
 
     /**
@@ -94,7 +95,6 @@ public final class Seed implements Binding {
     AtomicReference<@Nullable Object> reader() {
         return reader;
     }
-
 
     @Override
     public void bind(Workspace workspace) {

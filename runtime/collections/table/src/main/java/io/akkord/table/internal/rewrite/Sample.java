@@ -50,7 +50,8 @@ public record Sample(String method, String size, boolean inPercent, long seed) {
         }
         Field number = stages.fields().fresh("number");
         return counted(rows, number, stages)
-                .extend(Map.of(draw, Expression.text("hash(xor(hash(%s), hash(%s::BIGINT)))".formatted(number.sql(), seed))));
+                .extend(Map.of(
+                        draw, Expression.text("hash(xor(hash(%s), hash(%s::BIGINT)))".formatted(number.sql(), seed))));
     }
 
     private Fragment firstOf(Fragment sorted, Stages stages) {

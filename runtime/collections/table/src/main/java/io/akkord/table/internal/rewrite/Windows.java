@@ -1,7 +1,6 @@
 package io.akkord.table.internal.rewrite;
 
 import io.akkord.table.internal.engine.Sql;
-import java.util.Collections;
 import io.akkord.table.internal.plan.exchange.Aggregations;
 import io.akkord.table.internal.plan.exchange.Determinism;
 import io.akkord.table.internal.plan.exchange.Fragment;
@@ -16,6 +15,7 @@ import io.akkord.table.internal.plan.syntax.Expression;
 import io.akkord.table.internal.plan.syntax.Field;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,7 +72,6 @@ public final class Windows {
                 && orders.stream().allMatch(own -> Collections.indexOfSubList(order, own) == 0);
     }
 
-
     private static Collection<List<WindowCall>> groups(List<WindowCall> calls, Function<WindowCall.Over, List<?>> by) {
         Map<List<?>, List<WindowCall>> groups = new LinkedHashMap<>();
         calls.stream()
@@ -90,7 +89,9 @@ public final class Windows {
         }
         WindowCall.Over over = call.over();
         // The engine keeps the best rows in a heap instead of sorting all, but only for one sort key.
-        String rank = call.function().equals("row_number") && over.order().size() > 1 && !over.keys().isEmpty()
+        String rank = call.function().equals("row_number")
+                        && over.order().size() > 1
+                        && !over.keys().isEmpty()
                 ? "row_number() OVER (PARTITION BY %s ORDER BY %s)"
                         .formatted(Sql.list(over.keys(), Expression::sql), SortKey.asBytes(over.order()))
                 : call.call().sql();

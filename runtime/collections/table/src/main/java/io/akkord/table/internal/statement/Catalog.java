@@ -1,10 +1,10 @@
 package io.akkord.table.internal.statement;
 
-import io.akkord.table.internal.query.Chance;
 import io.akkord.table.CachedTable;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import io.akkord.table.internal.engine.Sql;
+import io.akkord.table.internal.query.Chance;
 import io.akkord.table.internal.query.QueryErrors;
 import io.akkord.table.internal.source.sql.DynamicPivot;
 import io.akkord.table.internal.source.sql.SqlScript;
@@ -117,7 +117,6 @@ final class Catalog implements AutoCloseable {
                 || Stream.concat(Stream.of(view.sql), macros.values().stream())
                         .anyMatch(text -> !Chance.in(text).isEmpty());
     }
-
 
     void createView(String name, String sql, List<@Nullable Object> values) {
         View view = view(sql, values);

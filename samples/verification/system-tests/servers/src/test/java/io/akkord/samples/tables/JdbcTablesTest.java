@@ -193,7 +193,8 @@ class JdbcTablesTest {
         Table changing = read("SELECT gen_random_uuid()::text AS value", login);
         String out = directory.resolve("loaded").toString();
 
-        assertThat(changing.named("rows").rows()).isNotEqualTo(changing.named("rows").rows());
+        assertThat(changing.named("rows").rows())
+                .isNotEqualTo(changing.named("rows").rows());
         assertThat(changing.named("stream").stream().toList())
                 .isNotEqualTo(changing.named("stream").stream().toList());
         assertThat(changing.named("cache").cache().rows())
@@ -204,7 +205,6 @@ class JdbcTablesTest {
         assertThatThrownBy(() -> changing.named("load").rerunIfChanged().write().parquet(out))
                 .hasMessageContainingAll("cannot tell whether jdbc:postgresql", "new name");
     }
-
 
     private static JdbcOptions loginBy(String file, String password) throws IOException {
         return JdbcOptions.DEFAULT

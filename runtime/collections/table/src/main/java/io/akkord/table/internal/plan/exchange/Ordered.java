@@ -1,8 +1,8 @@
 package io.akkord.table.internal.plan.exchange;
 
-import io.akkord.table.internal.stage.Input;
 import io.akkord.table.internal.plan.syntax.Expression;
 import io.akkord.table.internal.plan.syntax.Field;
+import io.akkord.table.internal.stage.Input;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -110,7 +110,9 @@ public record Ordered(Fragment rows, List<Key> keys, boolean tiesAsStored, int s
     public Ordered inRanges() {
         return new Ordered(
                 rows,
-                Stream.concat(Stream.of(keys.getFirst().dividing(rows)), keys.stream().skip(1))
+                Stream.concat(
+                                Stream.of(keys.getFirst().dividing(rows)),
+                                keys.stream().skip(1))
                         .toList(),
                 tiesAsStored,
                 source);
@@ -150,8 +152,11 @@ public record Ordered(Fragment rows, List<Key> keys, boolean tiesAsStored, int s
                 .extend(Map.of(
                         position,
                         Expression.text(
-                                isDivided ? "(" + Summaries.TASK.sql() + " << " + ROW_BITS + ") + " + ROW_NUMBER : ROW_NUMBER)));
-        Key key = new Key(ascending(position), isDivided ? Kind.POSITION : Kind.OTHER, source, rows.partitions(), List.of());
+                                isDivided
+                                        ? "(" + Summaries.TASK.sql() + " << " + ROW_BITS + ") + " + ROW_NUMBER
+                                        : ROW_NUMBER)));
+        Key key = new Key(
+                ascending(position), isDivided ? Kind.POSITION : Kind.OTHER, source, rows.partitions(), List.of());
         return new Ordered(
                 isDivided || rows.determinism() != Determinism.SAME_ORDER
                         ? numbered.byOrder().guaranteeing(rows.guarantees())

@@ -39,7 +39,6 @@ public final class Sorts {
         return sortEach(stages.exchange(rows, reader, readers), order);
     }
 
-
     Fragment sortEach(Fragment input, List<SortKey> order) {
         return order.isEmpty()
                 ? input

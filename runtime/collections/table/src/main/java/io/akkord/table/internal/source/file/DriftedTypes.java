@@ -1,6 +1,5 @@
 package io.akkord.table.internal.source.file;
 
-import java.util.stream.Collectors;
 import io.akkord.api.internal.Recorded;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.internal.engine.Sql;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Merges the types that a column has in different files, as DuckDB does, and reports a merge that is more than a widening. */
@@ -49,8 +49,6 @@ public final class DriftedTypes {
         return narrow.equals(NO_TYPE) || Value.survivesCast(narrow.toString(), wide.toString());
     }
 
-
-
     /**
      * Returns how the types of a column or a field differ, if the guesses of its table say that some of its texts were numbers.
      *
@@ -70,7 +68,6 @@ public final class DriftedTypes {
                 .anyMatch(guess -> guess.contains(NUMBERS_AS_TEXT)
                         && (guess.startsWith(subject(List.of(column))) || guess.startsWith(inside)));
     }
-
 
     /** Whether a query of the library may allow for such columns. A workflow that has made it otherwise must repeat that. */
     public static boolean mayAllowForNumbersAsText() {

@@ -1,7 +1,5 @@
 package io.akkord.table.internal.source.json;
 
-import io.akkord.table.internal.source.file.DriftedTypes;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.akkord.table.internal.source.cell.CellFormat;
@@ -10,6 +8,7 @@ import io.akkord.table.internal.source.cell.ColumnGuess;
 import io.akkord.table.internal.source.cell.FormatChoice;
 import io.akkord.table.internal.source.cell.Typing;
 import io.akkord.table.internal.source.file.ColumnNames;
+import io.akkord.table.internal.source.file.DriftedTypes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds the shape of the values at one place of the rows. Where they have none in common, they stay text or JSON. */
 final class ShapeGuess {
@@ -122,8 +122,6 @@ final class ShapeGuess {
                                         : Stream.concat(path.stream(), Stream.of(part.getKey()))
                                                 .toList()));
     }
-
-
 
     Shape shape(String name, FormatChoice choice) {
         List<Shape> shapes = parts.entrySet().stream()
