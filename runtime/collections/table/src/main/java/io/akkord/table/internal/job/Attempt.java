@@ -1,6 +1,7 @@
 package io.akkord.table.internal.job;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.GraphId;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.job.NamedGraphs.State;
 import io.akkord.table.internal.query.Query;
@@ -129,6 +130,13 @@ final class Attempt implements Runner.Observer {
     State state() {
         State own = graphs.state(name());
         return own == State.ABSENT ? graphs.state(PUBLISHED + name()) : own;
+    }
+
+    /** Deletes the rows that a stream has stored, which would otherwise pile up with each run. */
+    void deleteRows() {
+        if (graphs.state(PUBLISHED + name()) != State.ABSENT) {
+            job.session().delete(GraphId.of(PUBLISHED + name()));
+        }
     }
 
     /** Notes a failure, because one in the calling program leaves no failed graph. */

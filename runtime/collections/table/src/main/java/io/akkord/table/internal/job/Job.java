@@ -6,6 +6,7 @@ import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.job.NamedGraphs.State;
 import io.akkord.table.internal.query.Notices;
+import io.akkord.table.internal.query.Reading;
 import io.akkord.table.internal.query.Runner;
 import io.akkord.table.schema.TableException;
 import java.util.ArrayList;
@@ -14,6 +15,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * One call of an action. It resumes the latest {@link Attempt} under the runner's name, or makes a further one if that has
@@ -21,6 +24,10 @@ import java.util.function.Predicate;
  * that commits or computes the result has the attempt's own name, and all others are {@linkplain Runner#step steps}.
  */
 public final class Job<R> {
+    /** A function or a file that the coordinator names. Its other reasons speak of tasks, which the user has not written. */
+    private static final Pattern CHANGED_PART =
+            Pattern.compile("different graph: (.* (?:is new|has changed|is gone))\\. ");
+
     private final Runner runner;
     private final Action<R> action;
     private Attempt attempt;
@@ -40,12 +47,19 @@ public final class Job<R> {
 
     /** Runs an action that changes nothing outside of Akkord. */
     public static <R> R read(Runner runner, Function<Runner, R> body) {
-        return run(runner, new Plain<>(body, Optional.empty(), false));
+        return run(runner, new Plain<>(body, Optional.empty(), Result.ROWS));
+    }
+
+    /** Runs an action that stores rows under the job's name until the user releases them. */
+    public static <R> R store(Runner runner, Function<Runner, R> body) {
+        return run(runner, new Plain<>(body, Optional.empty(), Result.STORED));
     }
 
     /** Runs an action whose result is that of its main graph, and is therefore known even if its plan was pruned. */
     public static <R> R compute(Runner runner, Function<Runner, Task<R>> body) {
-        return run(runner, new Plain<>(attempt -> attempt.compute(body.apply(attempt)), Optional.empty(), true));
+        return run(
+                runner,
+                new Plain<>(attempt -> attempt.compute(body.apply(attempt)), Optional.empty(), Result.OF_GRAPH));
     }
 
     /**
@@ -54,7 +68,7 @@ public final class Job<R> {
      * @param isOwn see {@link Destination#owns}
      */
     public static <R> R prepare(Runner runner, Predicate<String> isOwn, Function<Runner, R> body) {
-        return run(runner, new Plain<>(body, Optional.of(isOwn), false));
+        return run(runner, new Plain<>(body, Optional.of(isOwn), Result.STORED));
     }
 
     /**
@@ -63,9 +77,11 @@ public final class Job<R> {
      * @param body plans and commits the write that it is given
      */
     public static <W, R> R write(Runner runner, Destination<W, R> destination, BiFunction<Runner, W, R> body) {
-        return runner.name().isEmpty() || hasAttempts(runner)
-                ? new Job<>(runner, new Writing<>(runner, destination, body)).call()
-                : body.apply(once(runner), begin(runner, destination));
+        return Reading.of(
+                runner,
+                () -> runner.name().isEmpty() || hasAttempts(runner)
+                        ? new Job<>(runner, new Writing<>(runner, destination, body)).call()
+                        : body.apply(once(runner), begin(runner, destination)));
     }
 
     /** Begins the only write of a body that {@link #prepare} runs. */
@@ -74,9 +90,11 @@ public final class Job<R> {
     }
 
     private static <R> R run(Runner runner, Plain<R> action) {
-        return hasAttempts(runner)
-                ? new Job<>(runner, action).call()
-                : action.body().apply(once(runner));
+        return Reading.of(
+                runner,
+                () -> hasAttempts(runner)
+                        ? new Job<>(runner, action).call()
+                        : action.body().apply(once(runner)));
     }
 
     /** Keeps the actions that a body calls from becoming jobs of their own. */
@@ -145,9 +163,12 @@ public final class Job<R> {
             return rerun();
         }
         if (isOtherQuery && hasCompleted) {
-            throw new GraphRejectedException("the job \"" + runner.name().orElseThrow()
-                    + "\" has already run with another query or with other columns; use a new name, or call"
-                    + " rerunIfChanged(): " + failure.getMessage());
+            Matcher part = CHANGED_PART.matcher(String.valueOf(failure.getMessage()));
+            boolean isNamed = part.find();
+            throw new GraphRejectedException("the job \"" + runner.name().orElseThrow() + "\" has already run"
+                    + (isNamed ? ", but " + part.group(1) : " with another query or with other columns")
+                    + "; to run it again, use a new name or call rerunIfChanged()"
+                    + (isNamed ? "" : ": " + failure.getMessage()));
         }
         if (isOtherQuery || (hasCompleted && (action.writes() || NamedGraphs.isOfPrunedGraph(failure)))) {
             throw failure;
@@ -218,11 +239,31 @@ public final class Job<R> {
         if (!changes.isEmpty()) {
             refuse(String.join(", and ", changes.stream().distinct().toList()));
         }
-        origin.inputs().stream()
+        return !isFinishing && isRerunForDatabase(origin);
+    }
+
+    /** A database has no version to compare. A query is therefore repeated, but what the job has stored stays done. */
+    private boolean isRerunForDatabase(Attempt origin) {
+        if (hasRerun || (action.lasts() && !runner.rerunsIfChanged())) {
+            return false;
+        }
+        Optional<String> database = origin.inputs().stream()
                 .flatMap(inputs -> inputs.databases().stream())
-                .distinct()
-                .forEach(database -> warn("changes in " + database + " cannot be detected"));
-        return false;
+                .findFirst();
+        String job = runner.name().orElseThrow();
+        if (database.isEmpty() || !Recorded.patched("the new reading of databases by the table job " + job)) {
+            return false;
+        }
+        if (action.writes()) {
+            throw new GraphRejectedException("the job \"" + job
+                    + "\" has written its result, and rerunIfChanged() cannot"
+                    + " tell whether " + database.get() + " has changed; use a new name for each write, or remove"
+                    + " rerunIfChanged() to write once");
+        }
+        if (!action.lasts()) {
+            attempt.deleteRows();
+        }
+        return true;
     }
 
     /** A workflow that has gone on with such a result must do so again when it is replayed. */
@@ -245,9 +286,21 @@ public final class Job<R> {
         }
     }
 
-    /** @param isResultOfGraph whether the body returns the result of its main graph */
-    private record Plain<R>(Function<Runner, R> body, Optional<Predicate<String>> isOwn, boolean isResultOfGraph)
+    /** What the body of a {@link Plain} action returns. */
+    private enum Result {
+        ROWS,
+        /** The result of its main graph. */
+        OF_GRAPH,
+        STORED
+    }
+
+    private record Plain<R>(Function<Runner, R> body, Optional<Predicate<String>> isOwn, Result result)
             implements Action<R> {
+        @Override
+        public boolean lasts() {
+            return result == Result.STORED;
+        }
+
         @Override
         public R carryOut(Attempt attempt) {
             return body.apply(attempt.runner());
@@ -265,7 +318,7 @@ public final class Job<R> {
 
         @Override
         public Optional<R> recover(Attempt attempt) {
-            return isResultOfGraph
+            return result == Result.OF_GRAPH
                     ? new NamedGraphs(attempt.runner().session()).result(attempt.name())
                     : Optional.empty();
         }

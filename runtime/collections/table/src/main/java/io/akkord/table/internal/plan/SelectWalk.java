@@ -62,7 +62,7 @@ final class SelectWalk {
                         scan, groups || !windows.isEmpty() || !drawsIn(upper).isEmpty(), modifiers));
         Ordered grouped = filter(groups ? group(drawn(rows, calls), calls, needsOrder) : rows, "having");
         return modifiers.apply(
-                filter(windows(drawn(grouped, upper), windows, limits), "qualify"),
+                filter(windows(drawn(grouped, upper), windows, limits, needsOrder), "qualify"),
                 scope.expressions(select.path("select_list")),
                 needsOrder);
     }
@@ -143,13 +143,12 @@ final class SelectWalk {
         if (!sample.isObject()) {
             return input;
         }
-        Ordered arranged = input.arranged(query.stages());
-        return arranged.after(new Sample(
+        return new Sample(
                         sample.path("method").asText(),
                         sample.at("/sample_size/value").asText(),
                         sample.path("is_percentage").asBoolean(),
                         sample.path("seed").asLong())
-                .of(arranged.rows(), query.stages()));
+                .of(input, query.stages());
     }
 
     private Ordered group(Ordered input, Set<JsonNode> calls, boolean needsOrder) {
@@ -186,15 +185,24 @@ final class SelectWalk {
         return aggregate;
     }
 
-    private Ordered windows(Ordered input, Set<JsonNode> windows, Map<Integer, Long> limits) {
+    private Ordered windows(Ordered input, Set<JsonNode> windows, Map<Integer, Long> limits, boolean needsOrder) {
         if (windows.isEmpty()) {
             return input;
         }
+        boolean isSeen = Modifiers.readOrder(select, needsOrder);
         Ordered rows;
         if (windows.stream().allMatch(window -> WindowOrder.isByPosition(window, scope))) {
             rows = input.unordered();
         } else if (windows.stream().allMatch(WindowOrder::keepsPlaces)) {
             rows = input.arranged(query.stages());
+        } else if (isSeen) {
+            rows = input.pinned(query.stages());
+        } else if (WindowOrder.tieOnlyEqualRows(windows, input.rows().fields(), scope)) {
+            rows = input.unordered();
+        } else if (input.tiesAsStored() && limits.isEmpty() && WindowOrder.needOneExchange(windows)) {
+            // The exchange keeps the order within each group, so the numbers need not travel.
+            List<Expression> keys = scope.expressions(windows.iterator().next().path("partitions"));
+            rows = input.after(query.stages().colocate(input.withKeys(), keys)).pinned(query.stages());
         } else {
             rows = input.pinned(query.stages());
         }
@@ -210,6 +218,7 @@ final class SelectWalk {
                     (column, limit) -> scope.lookUp(select.path("select_list").path(column))
                             .ifPresent(field -> limited.put(field, limit)));
         }
-        return rows.after(new Windows(query.stages()).extend(rows.rows(), calls, limited));
+        Ordered result = rows.after(new Windows(query.stages()).extend(rows.rows(), calls, limited));
+        return rows.isSorted() && Windows.leaveRangesOf(rows.sortKeys(), calls) ? result.inRanges() : result;
     }
 }

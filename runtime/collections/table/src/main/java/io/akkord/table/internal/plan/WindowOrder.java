@@ -9,6 +9,7 @@ import io.akkord.table.internal.plan.syntax.Scope;
 import io.akkord.table.internal.plan.syntax.Trees;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Lets the order of a table decide among the rows that the ORDER BY of a window leaves tied. */
 public final class WindowOrder {
@@ -62,6 +63,28 @@ public final class WindowOrder {
         return window.path("partitions").isEmpty()
                 && window.path("orders").isEmpty()
                 && window.path("arg_orders").isEmpty();
+    }
+
+    /** Whether all calls have the same PARTITION BY, and none could be computed as the total of a group. */
+    static boolean needOneExchange(Set<JsonNode> windows) {
+        JsonNode keys = windows.iterator().next().path("partitions");
+        return !keys.isEmpty()
+                && windows.stream()
+                        .allMatch(window -> window.path("partitions").equals(keys) && !hasWholeFrame(window));
+    }
+
+    /** Whether all calls have the same keys, and rows that are equal in these are equal in all fields. */
+    static boolean tieOnlyEqualRows(Set<JsonNode> windows, List<Field> fields, Scope scope) {
+        JsonNode first = windows.iterator().next();
+        return windows.stream()
+                        .allMatch(window -> window.path("partitions").equals(first.path("partitions"))
+                                && window.path("orders").equals(first.path("orders")))
+                && Stream.concat(
+                                Trees.elements(first.path("partitions")),
+                                Trees.elements(first.path("orders")).map(order -> order.path("expression")))
+                        .flatMap(key -> scope.lookUp(key).stream())
+                        .toList()
+                        .containsAll(fields);
     }
 
     static boolean isByPosition(JsonNode window, Scope scope) {

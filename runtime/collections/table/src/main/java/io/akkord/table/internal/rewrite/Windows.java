@@ -1,5 +1,6 @@
 package io.akkord.table.internal.rewrite;
 
+import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.plan.exchange.Aggregations;
 import io.akkord.table.internal.plan.exchange.Determinism;
 import io.akkord.table.internal.plan.exchange.Fragment;
@@ -14,6 +15,7 @@ import io.akkord.table.internal.plan.syntax.Expression;
 import io.akkord.table.internal.plan.syntax.Field;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,6 +60,18 @@ public final class Windows {
         return rows;
     }
 
+    /** Whether each partition has one range of an order once the results of the calls are added. */
+    public static boolean leaveRangesOf(List<SortKey> order, List<WindowCall> calls) {
+        List<List<SortKey>> orders = calls.stream()
+                .filter(call -> !call.isTotal())
+                .map(call -> call.over().order())
+                .filter(own -> !own.isEmpty())
+                .toList();
+        return calls.stream().allMatch(call -> call.over().keys().isEmpty())
+                && !orders.isEmpty()
+                && orders.stream().allMatch(own -> Collections.indexOfSubList(order, own) == 0);
+    }
+
     private static Collection<List<WindowCall>> groups(List<WindowCall> calls, Function<WindowCall.Over, List<?>> by) {
         Map<List<?>, List<WindowCall>> groups = new LinkedHashMap<>();
         calls.stream()
@@ -73,7 +87,15 @@ public final class Windows {
         if (input.spread().keepsTogether(call.over().keys()) || (limit > FEW_RANKS && kept >= input.rows())) {
             return input;
         }
-        return input.followedBy("QUALIFY " + call.call().sql() + " <= " + limit)
+        WindowCall.Over over = call.over();
+        // The engine keeps the best rows in a heap instead of sorting all, but only for one sort key.
+        String rank = call.function().equals("row_number")
+                        && over.order().size() > 1
+                        && !over.keys().isEmpty()
+                ? "row_number() OVER (PARTITION BY %s ORDER BY %s)"
+                        .formatted(Sql.list(over.keys(), Expression::sql), SortKey.asBytes(over.order()))
+                : call.call().sql();
+        return input.followedBy("QUALIFY " + rank + " <= " + limit)
                 .expecting(Math.min(input.rows(), kept))
                 .byPartition(call.function().equals("row_number") ? Determinism.NONE : Determinism.SAME_ROWS);
     }

@@ -8,14 +8,15 @@ import io.akkord.table.internal.source.cell.ColumnGuess;
 import io.akkord.table.internal.source.cell.FormatChoice;
 import io.akkord.table.internal.source.cell.Typing;
 import io.akkord.table.internal.source.file.ColumnNames;
+import io.akkord.table.internal.source.file.DriftedTypes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds the shape of the values at one place of the rows. Where they have none in common, they stay text or JSON. */
 final class ShapeGuess {
@@ -102,13 +103,24 @@ final class ShapeGuess {
         return scalars;
     }
 
-    /** The first row with another kind of value than those before. */
-    Optional<String> mixedAt() {
-        return mixedAt.isEmpty() ? Optional.empty() : Optional.of(mixedAt);
-    }
-
-    boolean hasNumbersAsText() {
-        return seen == Seen.SCALARS && hasNumbers;
+    /**
+     * Describes the places at and inside this one that have values of several kinds.
+     *
+     * @param path the column, and the fields that lead from it to this place
+     */
+    Stream<String> mixtures(List<String> path) {
+        if (!mixedAt.isEmpty()) {
+            return Stream.of(DriftedTypes.subject(path) + "text, as it has values of several kinds (" + mixedAt + ")"
+                    + (seen == Seen.SCALARS && hasNumbers ? DriftedTypes.NUMBERS_AS_TEXT : "")
+                    + "; to override, set types");
+        }
+        return parts.entrySet().stream()
+                .flatMap(part -> part.getValue()
+                        .mixtures(
+                                seen == Seen.ARRAYS
+                                        ? path
+                                        : Stream.concat(path.stream(), Stream.of(part.getKey()))
+                                                .toList()));
     }
 
     Shape shape(String name, FormatChoice choice) {
