@@ -1,5 +1,7 @@
 package io.akkord.table;
 
+import io.akkord.table.internal.query.Chance;
+import io.akkord.api.internal.Recorded;
 import io.akkord.api.Task;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.engine.Sql;
@@ -53,15 +55,21 @@ record SqlResolver(Runner runner) {
         if (pivot == null) {
             return query;
         }
-        Table found = new SqlResolver(runner.forStatement().telling(Notices.to(guess -> {})))
-                .withFiles(pivot.valuesQuery(), new BoundSql(pivot.valuesQuery(), query.bindings()), inputs, List.of());
-        DynamicPivot.Values values = new DynamicPivot.Values(
-                found.toList(String.class).stream().distinct().toList(),
-                runner.context().zone().normalized());
+        List<String> texts = valuesOf(pivot, query, inputs);
+// Random values that decide the columns would make the main query lose rows.
+if (!Chance.in(pivot.valuesQuery()).isEmpty() && Recorded.patched("the second draw of a pivot's values") && !valuesOf(pivot, query, inputs).equals(texts)) {
+throw new TableException("the values of " + pivot.column() + " that PIVOT finds depend on chance; list them with ON " + pivot.column() + " IN (...), or store the random rows first");
+}
+DynamicPivot.Values values = new DynamicPivot.Values(texts, runner.context().zone().normalized());
         return withPivotValues(new BoundSql(pivot.withValues(values), plus(query.bindings(), values)), inputs);
     }
 
-    /** A virtual column is added only when the query fails without it, because a file or another table may have such a column. */
+    private List<String> valuesOf(DynamicPivot pivot, BoundSql query, Map<String, Relation> inputs) {
+Table found = new SqlResolver(runner.forStatement().telling(Notices.to(_ -> {}))).withFiles(pivot.valuesQuery(), new BoundSql(pivot.valuesQuery(), query.bindings()), inputs, List.of());
+return found.toList(String.class).stream().distinct().toList();
+}
+
+/** A virtual column is added only when the query fails without it, because a file or another table may have such a column. */
     private Table withFiles(String text, BoundSql query, Map<String, Relation> named, List<String> virtual) {
         FileReferences files = parse(text, query.sql(), named, virtual);
         runner.labels().parsed(text, files.sql());
