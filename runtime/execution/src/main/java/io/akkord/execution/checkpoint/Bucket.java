@@ -1,5 +1,8 @@
 package io.akkord.execution.checkpoint;
 
+import io.akkord.storage.internal.store.Location;
+import io.akkord.storage.internal.store.FlatStore;
+import io.akkord.storage.internal.StorageAccess;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
@@ -68,18 +71,18 @@ public record Bucket(StoreLocation place, boolean waits) {
         String folder = place.resolve(".probe");
         String name = UUID.randomUUID().toString();
         String url = Storage.resolve(folder, name);
+        Location location = StorageAccess.INSTANCE.locate(storage, url);
+        // The attempts of a task compete for its checkpoint, so there is never only one writer.
+        if (StorageAccess.INSTANCE.store(storage, location) instanceof FlatStore flat && !flat.createsAtomically(location)) {
+            throw new IOException("the server does not support conditional writes (If-None-Match)");
+        }
         byte[] first = {1};
         storage.createIfAbsent(url, Storage.Content.of(first));
-        boolean isReplaced = storage.createIfAbsent(url, Storage.Content.of(new byte[] {2}));
         StoredFile file = storage.stat(url);
         boolean isKept = Arrays.equals(storage.read(file, 0, 1), first)
                 && storage.names(folder).contains(name);
         storage.delete(url);
-        if (isReplaced || !isKept) {
-            throw new IOException(
-                    "the server does not support conditional writes (If-None-Match), or does not list new files"
-                            + " immediately");
-        }
+        if (!isKept) { throw new IOException("the server does not list new files immediately"); }
     }
 
     <T> T call(String relative, Call<T> call) throws NoSuchFileException {

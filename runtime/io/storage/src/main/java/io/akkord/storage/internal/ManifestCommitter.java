@@ -52,8 +52,8 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
                     target.toString(), null, "is a file; delete it, or write to another directory");
         }
         if (!output.overwrite() && !files().keySet().stream().allMatch(this::isLeftOver)) {
-            throw Committer.taken(target);
-        }
+            throw Committer.taken(target); }
+ store.requireConditions(marker());
     }
 
     @Override
@@ -202,9 +202,7 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
                 && manifest != null
                 && manifest.id().equals(output.id())
                 && manifest.doomed().isEmpty()) {
-            Location seal = Manifest.seal(marker, manifest.parts());
-            store.write(seal, out -> {}, true);
-            store.probeConditions(seal);
+            store.write(Manifest.seal(marker, manifest.parts()), out -> {}, true);
         }
     }
 
@@ -262,7 +260,7 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
 
     private boolean isLeftOver(String path) {
         Location file = target.resolve(path);
-        return Manifest.folderOf(file).equals(Optional.of(target)) || Manifest.isSeal(file);
+        return Manifest.folderOf(file).equals(Optional.of(target)) || Manifest.isSeal(file) || file.name().startsWith(FlatStore.PROBE);
     }
 
     private Map<String, Entry> files() throws IOException {

@@ -1,5 +1,6 @@
 package io.akkord.storage.internal.bucket;
 
+import io.akkord.storage.internal.bucket.Conditions.Kind;
 import io.akkord.storage.internal.natives.NativeArtifact;
 import io.akkord.storage.internal.store.AccessPoints;
 import io.akkord.storage.internal.store.BlockStream;
@@ -40,16 +41,17 @@ public final class BucketStore implements FlatStore {
     private final Retries retries;
     private final Conditions conditions;
 
-    private BucketStore(Bucket bucket, Retries retries) {
-        this.bucket = bucket;
+    private BucketStore(Service service, Variables variables, Retries retries) throws IOException {
+        this.bucket = new Bucket(service, variables.timeout());
         this.retries = retries;
-        this.conditions = new Conditions(bucket, retries.server());
+        boolean hasOneWriter = variables.first(Conditions.ONE_WRITER).filter(Boolean::parseBoolean).isPresent();
+        this.conditions = new Conditions(bucket, service, retries, hasOneWriter);
     }
 
     public static Store of(Service service, Variables variables, @Nullable OutageWaits waits) throws IOException {
         try {
             return new BucketStore(
-                    new Bucket(service, variables.timeout()), Retries.of(variables, service.server(), waits));
+                    service, variables, Retries.of(variables, service.server(), waits));
         } catch (LinkageError e) {
             throw new IOException("Buckets need Apache OpenDAL. " + NativeArtifact.OPENDAL.explain(e), e);
         }
@@ -170,24 +172,55 @@ public final class BucketStore implements FlatStore {
 
     @Override
     public boolean writeIfUnchanged(Location file, Optional<Entry> seen, Bytes bytes) throws IOException {
-        try (Spool content = Spool.of(bytes)) {
-            AtomicInteger tries = new AtomicInteger();
-            Retries.Call<Boolean> put = () -> {
+        boolean isChecked = conditions.require(seen.isPresent() ? Kind.UNCHANGED : Kind.ABSENT, file);
+        try (Spool content = Spool.of(bytes)) { AtomicInteger tries = new AtomicInteger(); Retries.Call<Boolean> put = () -> {
                 tries.incrementAndGet();
-                return conditions.putIfUnchanged(file, seen, content);
+                return putIfUnchanged(file, seen, content, isChecked);
             };
             return retries.get(file, () -> AccessPoints.write("writing", file, put))
                     || (tries.get() > 1 && holds(file, content));
         }
     }
 
+/** Also looks at the file first, because Google Cloud Storage, Azure and uploads in parts cannot be given a version. */
+    private boolean putIfUnchanged(Location file, Optional<Entry> seen, Spool content, boolean isChecked) throws IOException {
+        Retries.Call<Boolean> isUnchanged = () -> bucket.head(file).equals(seen);
+        if (!isUnchanged.call()) {
+            return false;
+        }
+        if (content.size() > Spool.MEMORY_BYTES) {
+            return bucket.putByParts(file, content, isUnchanged);
+        }
+        byte[] bytes = content.rewind().readAllBytes();
+        try {
+            if (isChecked && seen.isPresent() && bucket.canPutIfUnchanged()) {
+                bucket.putIfUnchanged(seen.get(), bytes);
+            } else {
+                bucket.put(file, bytes, seen.isPresent() || !isChecked);
+            }
+            return true;
+        } catch (FileAlreadyExistsException | NoSuchFileException refused) {
+            return false;
+        }
+    }
+
     @Override
-    public void probeConditions(Location emptyFile) {
-        conditions.probe(emptyFile);
+    public void requireConditions(Location file) throws IOException {
+        for (Kind kind : Kind.values()) {
+            conditions.require(kind, file);
+        }
+    }
+
+    @Override
+    public boolean createsAtomically(Location file) throws IOException {
+        return conditions.isHonored(Kind.ABSENT, file);
     }
 
     @Override
     public boolean replace(Entry seen, byte[] bytes) throws IOException {
+        if (!conditions.require(Kind.UNCHANGED, seen.location())) {
+            return writeIfUnchanged(seen.location(), Optional.of(seen), out -> out.write(bytes));
+        }
         if (!retries.read("preparing to replace", seen.location(), bucket::canPutIfUnchanged)) {
             return ReplacementClaim.replace(this, seen, bytes);
         }
@@ -207,6 +240,9 @@ public final class BucketStore implements FlatStore {
     }
 
     private boolean create(Location file, Spool content) throws IOException {
+        if (!conditions.require(Kind.ABSENT, file)) {
+            return writeIfUnchanged(file, Optional.empty(), out -> content.rewind().transferTo(out));
+        }
         if (content.size() > MOST_CONDITIONAL_BYTES) {
             throw new FileSystemException(
                     file.toString(),

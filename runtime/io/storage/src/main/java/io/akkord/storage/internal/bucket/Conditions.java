@@ -1,85 +1,122 @@
 package io.akkord.storage.internal.bucket;
 
 import io.akkord.storage.internal.store.Entry;
+import io.akkord.storage.internal.store.FlatStore;
 import io.akkord.storage.internal.store.Location;
 import io.akkord.storage.internal.store.Retries;
-import io.akkord.storage.internal.store.Spool;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
-import java.util.Optional;
+import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
-/** Uploads on the condition of a version, and finds out whether a server honors such conditions. Nothing is retried here. */
-record Conditions(Bucket bucket, String server) {
-    private static final System.Logger LOG = System.getLogger(Conditions.class.getName());
-    private static final Set<String> PROBED = ConcurrentHashMap.newKeySet();
+/**
+ * Finds out whether a server honors the conditions of writes, before a write depends on them. A process tries that once for
+ * each bucket, with an empty hidden file. Amazon, Google and Azure are known to honor them.
+ *
+ * @param hasOneWriter whether the user has declared that a look before a write is enough
+ */
+record Conditions(Bucket bucket, Service service, Retries retries, boolean hasOneWriter) {
+    static final String ONE_WRITER = "AKKORD_STORAGE_SINGLE_WRITER";
 
-    /** Also looks at the file first, because Google Cloud Storage, Azure and uploads in parts cannot be given a version. */
-    boolean putIfUnchanged(Location file, Optional<Entry> seen, Spool content) throws IOException {
-        Retries.Call<Boolean> isUnchanged = () -> bucket.head(file).equals(seen);
-        if (!isUnchanged.call()) {
-            return false;
+    private static final Map<String, Finding> FINDINGS = new ConcurrentHashMap<>();
+
+    enum Kind {
+        ABSENT("If-None-Match"),
+        UNCHANGED("If-Match");
+
+        private final String header;
+
+        Kind(String header) {
+            this.header = header;
         }
-        if (content.size() > Spool.MEMORY_BYTES) {
-            return bucket.putByParts(file, content, isUnchanged);
+    }
+
+    private static final class Finding {
+        private @Nullable Set<Kind> honored;
+    }
+
+    /** Returns whether the server checks a condition, or false if the only writer has to look itself. */
+    boolean require(Kind kind, Location file) throws IOException {
+        boolean isHonored = isHonored(kind, file);
+        if (!isHonored && !hasOneWriter) {
+            throw new FileSystemException(
+                    file.toString(),
+                    null,
+                    "the server " + service.server() + " cannot commit safely, because it ignores or refuses conditional"
+                            + " writes (" + kind.header + "), so one of two simultaneous writes could be lost; upgrade the"
+                            + " server, or set " + ONE_WRITER + "=true on the workers if only one job writes a file or directory at a time");
         }
-        byte[] bytes = content.rewind().readAllBytes();
-        try {
-            return isAccepted(() -> {
-                if (seen.isPresent() && bucket.canPutIfUnchanged()) {
-                    bucket.putIfUnchanged(seen.get(), bytes);
-                } else {
-                    bucket.put(file, bytes, seen.isPresent());
-                }
-            });
-        } catch (FileSystemException e) {
-            if (!String.valueOf(e.getReason()).contains("HTTP 501")) {
-                throw e;
-            }
-            // The server does not implement conditions, so the look above has to do.
-            bucket.put(file, bytes, true);
+        return isHonored;
+    }
+
+    boolean isHonored(Kind kind, Location file) throws IOException {
+        if (!service.kind().equals("s3") || service.server().matches("https://[^/]*\\.amazonaws\\.com/?")) {
             return true;
         }
+        Finding finding = FINDINGS.computeIfAbsent(service.server() + " " + file.withPath(""), _ -> new Finding());
+        return retries.get(file, () -> {
+            synchronized (finding) {
+                Set<Kind> honored = finding.honored;
+                // A server is tried again before each refusal, because it may have been upgraded.
+                if (honored == null || !(honored.contains(kind) || hasOneWriter)) {
+                    honored = probeBeside(file);
+                    finding.honored = honored;
+                }
+                return honored.contains(kind);
+            }
+        });
     }
 
-    /** Warns once about a server that ignores conditions. It is not refused, because a single writer is safe there. */
-    void probe(Location emptyFile) {
-        if (PROBED.contains(server)) {
-            return;
+    private Set<Kind> probeBeside(Location file) throws IOException {
+        Location probe = file.parent().child(FlatStore.PROBE + UUID.randomUUID());
+        byte[] none = new byte[0];
+        try {
+            bucket.put(probe, none, true);
+        } catch (AccessDeniedException e) {
+            throw new AccessDeniedException(
+                    file.toString(), null, e.getReason() + " (the first conditional write tries " + probe + ")");
         }
         try {
-            if (ignoresConditions(emptyFile)) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "The server " + server
-                                + " ignores conditional writes (If-Match or If-None-Match), so one of two"
-                                + " simultaneous commits to a directory can be lost; upgrade the server, or let only one"
-                                + " job write a directory at a time");
+            Set<Kind> honored = EnumSet.noneOf(Kind.class);
+            if (isChecked(() -> bucket.put(probe, none, false))) {
+                honored.add(Kind.ABSENT);
             }
-            PROBED.add(server);
-        } catch (IOException unknown) {
-            // The next commit asks again.
+            if (isChecked(() -> bucket.putIfUnchanged(Entry.file(probe, 0, "0".repeat(32)), none))) {
+                honored.add(Kind.UNCHANGED);
+            }
+            return honored;
+        } finally {
+            discard(probe);
         }
     }
 
-    /** A correct server accepts the first creation if another writer has just deleted the file. */
-    private boolean ignoresConditions(Location emptyFile) throws IOException {
-        Retries.Action create = () -> bucket.put(emptyFile, new byte[0], false);
-        Entry otherVersion = Entry.file(emptyFile, 0, "0".repeat(32));
-        boolean isCreated = isAccepted(create);
-        return (isCreated && isAccepted(create))
-                || (bucket.canPutIfUnchanged() && isAccepted(() -> bucket.putIfUnchanged(otherVersion, new byte[0])));
-    }
-
-    private static boolean isAccepted(Retries.Action upload) throws IOException {
+    /** Returns whether an upload fails for its condition, which does not hold. */
+    private static boolean isChecked(Retries.Action upload) throws IOException {
         try {
             upload.run();
-            return true;
-        } catch (FileAlreadyExistsException | NoSuchFileException refused) {
             return false;
+        } catch (FileAlreadyExistsException | NoSuchFileException refused) {
+            return true;
+        } catch (FileSystemException e) {
+            if (String.valueOf(e.getReason()).contains("HTTP 501")) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private void discard(Location probe) {
+        try {
+            bucket.delete(probe);
+        } catch (IOException _) {
+            // Who may write need not be allowed to delete, and readers ignore the file.
         }
     }
 }

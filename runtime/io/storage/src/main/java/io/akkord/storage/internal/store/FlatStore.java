@@ -7,6 +7,9 @@ import java.util.Optional;
 
 /** A store that cannot rename, and in which a name may be a file and a folder at once. */
 public interface FlatStore extends Store {
+    /** How the name of the file begins with which the conditions of a server are tried. */
+    String PROBE = ".akkord-probe-";
+
     /** Returns the object with exactly this key, in one request. */
     Optional<Entry> file(Location location) throws IOException;
 
@@ -24,8 +27,11 @@ public interface FlatStore extends Store {
      */
     boolean replace(Entry seen, byte[] bytes) throws IOException;
 
-    /** Warns if the server ignores the conditions of writes, by trying to write an existing empty file again. */
-    void probeConditions(Location emptyFile);
+/** Fails if the server does not check the conditions of writes, unless the user has declared that there is one writer. */
+    void requireConditions(Location file) throws IOException;
+
+    /** Returns whether the server itself lets only one of several writers create a file. */
+    boolean createsAtomically(Location file) throws IOException;
 
     /** Copies a file that never changes to a free name, within the server if possible, and returns when the copy is complete. */
     void copy(Entry file, Location to) throws IOException;

@@ -1,5 +1,10 @@
 package io.akkord.storage.internal.bucket;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import io.akkord.storage.internal.store.FlatStore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.storage.Storage;
@@ -20,28 +25,62 @@ class ConditionsTest {
 
     private final Storage storage = Storage.unguarded();
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void commitsWarnOnceIfTheServerIgnoresConditions(boolean ignores) throws IOException {
-        List<String> warnings = new ArrayList<>();
-        Logger log = Logger.getLogger(Conditions.class.getName());
-        log.setFilter(line -> !warnings.add(line.getMessage()));
-        try (MockS3 bucket = new MockS3()) {
-            // The port may have belonged to the server of another test, but this spelling of the endpoint has not.
-            System.setProperty(
-                    "AWS_ENDPOINT_URL_S3", bucket.endpoint().replace("127.0.0.1", ignores ? "localhost" : "127.0.0.1"));
-            if (ignores) {
-                bucket.ignoreConditions();
-            }
-            for (int commit = 0; commit < 2; commit++) {
-                OutputFolder output = OutputFolder.open(MockS3.BUCKET + "/out", true);
-                OutputFolder.publish(output, List.of(List.of(output.write("a.csv", out -> out.write(1)))));
-            }
-        } finally {
-            log.setFilter(null);
-        }
+    /** The port may have belonged to the server of another test, but the name of the bucket has not. */
+    private static String newFolder() {
+        return "s3://" + UUID.randomUUID() + "/out";
+    }
 
-        assertThat(warnings).hasSize(ignores ? 1 : 0).allMatch(line -> line.contains("ignores conditional writes"));
+    private static void commit(String folder, boolean overwrite, int content) throws IOException {
+        OutputFolder output = OutputFolder.open(folder, overwrite);
+        OutputFolder.publish(output, List.of(List.of(output.write("a.csv", out -> out.write(content)))));
+    }
+
+    @Test
+    void aServerIsTriedOnceForEachBucketAndKeepsNoTrace() throws IOException {
+        try (MockS3 bucket = new MockS3()) {
+            AtomicInteger probes = new AtomicInteger();
+            bucket.refuse(request -> request.key().contains(FlatStore.PROBE) && probes.incrementAndGet() < 0, 500, "Unused");
+            String folder = newFolder();
+            commit(folder, false, 1);
+            commit(folder, true, 2);
+            storage.createIfAbsent(folder + ".txt", out -> out.write(1));
+
+            assertThat(probes).hasValue(4);
+            assertThat(bucket.keys()).noneMatch(key -> key.contains(FlatStore.PROBE));
+        }
+    }
+
+    @Test
+    void aServerThatIgnoresConditionsIsRefusedBeforeAnythingIsWritten() throws IOException {
+        try (MockS3 bucket = new MockS3()) {
+            bucket.ignoreConditions();
+            String folder = newFolder();
+            List<ThrowingCallable> writes = List.of(
+                    () -> OutputFolder.open(folder, false),
+                    () -> storage.createIfAbsent(folder, out -> out.write(1)),
+                    () -> FileVersions.replace(storage, folder, FileVersions.of(storage, folder), out -> out.write(1)));
+
+            assertThat(writes).allSatisfy(write -> assertThatThrownBy(write).hasMessageContainingAll("If-None-Match", Conditions.ONE_WRITER));
+            assertThat(bucket.keys()).isEmpty();
+        }
+    }
+
+    @Test
+    void aSingleWriterLooksBeforeItWritesToSuchAServer() throws IOException {
+        System.setProperty(Conditions.ONE_WRITER, "true");
+        try (MockS3 bucket = new MockS3()) {
+            bucket.ignoreConditions();
+            String folder = newFolder();
+            commit(folder, false, 1);
+            commit(folder, true, 2);
+
+            assertThat(storage.read(storage.list(folder).getFirst(), 0, 1)).containsExactly(2);
+            assertThat(storage.createIfAbsent(folder + ".txt", out -> out.write(1))).isTrue();
+            assertThat(storage.createIfAbsent(folder + ".txt", out -> out.write(2))).isFalse();
+            assertThat(storage.read(storage.stat(folder + ".txt"), 0, 1)).containsExactly(1);
+        } finally {
+            System.clearProperty(Conditions.ONE_WRITER);
+        }
     }
 
     @Test
@@ -52,8 +91,7 @@ class ConditionsTest {
                 byte[] others = new byte[size];
                 bucket.refuse(
                         request -> {
-                            if (request.method().equals("PUT")) {
-                                bucket.put("a", others);
+                            if (request.method().equals("PUT") && request.key().equals("a")) { bucket.put("a", others);
                             }
                             return false;
                         },
@@ -68,14 +106,12 @@ class ConditionsTest {
     }
 
     @Test
-    void aServerThatRefusesConditionsStillTakesAFile() throws IOException {
+void aServerThatDoesNotImplementConditionsIsRefusedToo() throws IOException {
         try (MockS3 bucket = new MockS3()) {
-            AtomicBoolean isFirst = new AtomicBoolean(true);
-            bucket.refuse(request -> request.method().equals("PUT") && isFirst.getAndSet(false), 501, "NotImplemented");
+            AtomicInteger uploads = new AtomicInteger();
+            bucket.refuse(request -> request.method().equals("PUT") && uploads.incrementAndGet() > 1, 501, "NotImplemented");
 
-            assertThat(FileVersions.replace(storage, FILE, FileVersions.of(storage, FILE), out -> out.write(1)))
-                    .isTrue();
-            assertThat(bucket.keys()).containsExactly("a");
+            assertThatThrownBy(() -> OutputFolder.open(newFolder(), false)).hasMessageContaining(Conditions.ONE_WRITER);
         }
     }
 }
