@@ -1,10 +1,10 @@
 package io.akkord.execution.checkpoint;
 
-import io.akkord.storage.internal.store.Location;
-import io.akkord.storage.internal.store.FlatStore;
-import io.akkord.storage.internal.StorageAccess;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.internal.StorageAccess;
+import io.akkord.storage.internal.store.FlatStore;
+import io.akkord.storage.internal.store.Location;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -73,7 +73,8 @@ public record Bucket(StoreLocation place, boolean waits) {
         String url = Storage.resolve(folder, name);
         Location location = StorageAccess.INSTANCE.locate(storage, url);
         // The attempts of a task compete for its checkpoint, so there is never only one writer.
-        if (StorageAccess.INSTANCE.store(storage, location) instanceof FlatStore flat && !flat.createsAtomically(location)) {
+        if (StorageAccess.INSTANCE.store(storage, location) instanceof FlatStore flat
+                && !flat.createsAtomically(location)) {
             throw new IOException("the server does not support conditional writes (If-None-Match)");
         }
         byte[] first = {1};
@@ -82,7 +83,9 @@ public record Bucket(StoreLocation place, boolean waits) {
         boolean isKept = Arrays.equals(storage.read(file, 0, 1), first)
                 && storage.names(folder).contains(name);
         storage.delete(url);
-        if (!isKept) { throw new IOException("the server does not list new files immediately"); }
+        if (!isKept) {
+            throw new IOException("the server does not list new files immediately");
+        }
     }
 
     <T> T call(String relative, Call<T> call) throws NoSuchFileException {

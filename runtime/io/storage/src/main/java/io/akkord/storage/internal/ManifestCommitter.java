@@ -52,8 +52,9 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
                     target.toString(), null, "is a file; delete it, or write to another directory");
         }
         if (!output.overwrite() && !files().keySet().stream().allMatch(this::isLeftOver)) {
-            throw Committer.taken(target); }
- store.requireConditions(marker());
+            throw Committer.taken(target);
+        }
+        store.requireConditions(marker());
     }
 
     @Override
@@ -260,7 +261,9 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
 
     private boolean isLeftOver(String path) {
         Location file = target.resolve(path);
-        return Manifest.folderOf(file).equals(Optional.of(target)) || Manifest.isSeal(file) || file.name().startsWith(FlatStore.PROBE);
+        return Manifest.folderOf(file).equals(Optional.of(target))
+                || Manifest.isSeal(file)
+                || file.name().startsWith(FlatStore.PROBE);
     }
 
     private Map<String, Entry> files() throws IOException {

@@ -44,14 +44,16 @@ public final class BucketStore implements FlatStore {
     private BucketStore(Service service, Variables variables, Retries retries) throws IOException {
         this.bucket = new Bucket(service, variables.timeout());
         this.retries = retries;
-        boolean hasOneWriter = variables.first(Conditions.ONE_WRITER).filter(Boolean::parseBoolean).isPresent();
+        boolean hasOneWriter = variables
+                .first(Conditions.ONE_WRITER)
+                .filter(Boolean::parseBoolean)
+                .isPresent();
         this.conditions = new Conditions(bucket, service, retries, hasOneWriter);
     }
 
     public static Store of(Service service, Variables variables, @Nullable OutageWaits waits) throws IOException {
         try {
-            return new BucketStore(
-                    service, variables, Retries.of(variables, service.server(), waits));
+            return new BucketStore(service, variables, Retries.of(variables, service.server(), waits));
         } catch (LinkageError e) {
             throw new IOException("Buckets need Apache OpenDAL. " + NativeArtifact.OPENDAL.explain(e), e);
         }
@@ -173,7 +175,9 @@ public final class BucketStore implements FlatStore {
     @Override
     public boolean writeIfUnchanged(Location file, Optional<Entry> seen, Bytes bytes) throws IOException {
         boolean isChecked = conditions.require(seen.isPresent() ? Kind.UNCHANGED : Kind.ABSENT, file);
-        try (Spool content = Spool.of(bytes)) { AtomicInteger tries = new AtomicInteger(); Retries.Call<Boolean> put = () -> {
+        try (Spool content = Spool.of(bytes)) {
+            AtomicInteger tries = new AtomicInteger();
+            Retries.Call<Boolean> put = () -> {
                 tries.incrementAndGet();
                 return putIfUnchanged(file, seen, content, isChecked);
             };
@@ -182,8 +186,9 @@ public final class BucketStore implements FlatStore {
         }
     }
 
-/** Also looks at the file first, because Google Cloud Storage, Azure and uploads in parts cannot be given a version. */
-    private boolean putIfUnchanged(Location file, Optional<Entry> seen, Spool content, boolean isChecked) throws IOException {
+    /** Also looks at the file first, because Google Cloud Storage, Azure and uploads in parts cannot be given a version. */
+    private boolean putIfUnchanged(Location file, Optional<Entry> seen, Spool content, boolean isChecked)
+            throws IOException {
         Retries.Call<Boolean> isUnchanged = () -> bucket.head(file).equals(seen);
         if (!isUnchanged.call()) {
             return false;
@@ -241,7 +246,8 @@ public final class BucketStore implements FlatStore {
 
     private boolean create(Location file, Spool content) throws IOException {
         if (!conditions.require(Kind.ABSENT, file)) {
-            return writeIfUnchanged(file, Optional.empty(), out -> content.rewind().transferTo(out));
+            return writeIfUnchanged(
+                    file, Optional.empty(), out -> content.rewind().transferTo(out));
         }
         if (content.size() > MOST_CONDITIONAL_BYTES) {
             throw new FileSystemException(

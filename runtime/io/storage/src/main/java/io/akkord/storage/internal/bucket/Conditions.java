@@ -49,9 +49,12 @@ record Conditions(Bucket bucket, Service service, Retries retries, boolean hasOn
             throw new FileSystemException(
                     file.toString(),
                     null,
-                    "the server " + service.server() + " cannot commit safely, because it ignores or refuses conditional"
-                            + " writes (" + kind.header + "), so one of two simultaneous writes could be lost; upgrade the"
-                            + " server, or set " + ONE_WRITER + "=true on the workers if only one job writes a file or directory at a time");
+                    "the server " + service.server()
+                            + " cannot commit safely, because it ignores or refuses conditional"
+                            + " writes (" + kind.header
+                            + "), so one of two simultaneous writes could be lost; upgrade the"
+                            + " server, or set " + ONE_WRITER
+                            + "=true on the workers if only one job writes a file or directory at a time");
         }
         return isHonored;
     }

@@ -27,7 +27,7 @@ public interface FlatStore extends Store {
      */
     boolean replace(Entry seen, byte[] bytes) throws IOException;
 
-/** Fails if the server does not check the conditions of writes, unless the user has declared that there is one writer. */
+    /** Fails if the server does not check the conditions of writes, unless the user has declared that there is one writer. */
     void requireConditions(Location file) throws IOException;
 
     /** Returns whether the server itself lets only one of several writers create a file. */

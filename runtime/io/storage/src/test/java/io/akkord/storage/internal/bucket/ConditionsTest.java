@@ -1,24 +1,19 @@
 package io.akkord.storage.internal.bucket;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import io.akkord.storage.internal.store.FlatStore;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.storage.Storage;
 import io.akkord.storage.internal.FileVersions;
 import io.akkord.storage.internal.OutputFolder;
+import io.akkord.storage.internal.store.FlatStore;
 import io.akkord.storage.internal.testkit.MockS3;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.logging.Logger;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ConditionsTest {
     private static final String FILE = MockS3.BUCKET + "/a";
@@ -39,7 +34,8 @@ class ConditionsTest {
     void aServerIsTriedOnceForEachBucketAndKeepsNoTrace() throws IOException {
         try (MockS3 bucket = new MockS3()) {
             AtomicInteger probes = new AtomicInteger();
-            bucket.refuse(request -> request.key().contains(FlatStore.PROBE) && probes.incrementAndGet() < 0, 500, "Unused");
+            bucket.refuse(
+                    request -> request.key().contains(FlatStore.PROBE) && probes.incrementAndGet() < 0, 500, "Unused");
             String folder = newFolder();
             commit(folder, false, 1);
             commit(folder, true, 2);
@@ -60,7 +56,9 @@ class ConditionsTest {
                     () -> storage.createIfAbsent(folder, out -> out.write(1)),
                     () -> FileVersions.replace(storage, folder, FileVersions.of(storage, folder), out -> out.write(1)));
 
-            assertThat(writes).allSatisfy(write -> assertThatThrownBy(write).hasMessageContainingAll("If-None-Match", Conditions.ONE_WRITER));
+            assertThat(writes)
+                    .allSatisfy(write ->
+                            assertThatThrownBy(write).hasMessageContainingAll("If-None-Match", Conditions.ONE_WRITER));
             assertThat(bucket.keys()).isEmpty();
         }
     }
@@ -75,8 +73,10 @@ class ConditionsTest {
             commit(folder, true, 2);
 
             assertThat(storage.read(storage.list(folder).getFirst(), 0, 1)).containsExactly(2);
-            assertThat(storage.createIfAbsent(folder + ".txt", out -> out.write(1))).isTrue();
-            assertThat(storage.createIfAbsent(folder + ".txt", out -> out.write(2))).isFalse();
+            assertThat(storage.createIfAbsent(folder + ".txt", out -> out.write(1)))
+                    .isTrue();
+            assertThat(storage.createIfAbsent(folder + ".txt", out -> out.write(2)))
+                    .isFalse();
             assertThat(storage.read(storage.stat(folder + ".txt"), 0, 1)).containsExactly(1);
         } finally {
             System.clearProperty(Conditions.ONE_WRITER);
@@ -91,7 +91,8 @@ class ConditionsTest {
                 byte[] others = new byte[size];
                 bucket.refuse(
                         request -> {
-                            if (request.method().equals("PUT") && request.key().equals("a")) { bucket.put("a", others);
+                            if (request.method().equals("PUT") && request.key().equals("a")) {
+                                bucket.put("a", others);
                             }
                             return false;
                         },
@@ -106,10 +107,11 @@ class ConditionsTest {
     }
 
     @Test
-void aServerThatDoesNotImplementConditionsIsRefusedToo() throws IOException {
+    void aServerThatDoesNotImplementConditionsIsRefusedToo() throws IOException {
         try (MockS3 bucket = new MockS3()) {
             AtomicInteger uploads = new AtomicInteger();
-            bucket.refuse(request -> request.method().equals("PUT") && uploads.incrementAndGet() > 1, 501, "NotImplemented");
+            bucket.refuse(
+                    request -> request.method().equals("PUT") && uploads.incrementAndGet() > 1, 501, "NotImplemented");
 
             assertThatThrownBy(() -> OutputFolder.open(newFolder(), false)).hasMessageContaining(Conditions.ONE_WRITER);
         }

@@ -52,7 +52,7 @@ class ReplacementClaimTest {
         assertThat(store.replace(seen, new byte[] {2})).isFalse();
         assertThat(server.requests())
                 .isNotEmpty()
-                .allMatch(request -> request.key().equals("out/_SUCCESS") || request.key().contains(FlatStore.PROBE));
+                .allMatch(request -> request.key().equals("out/_SUCCESS"));
         assertTheOnlyFileHolds(1);
     }
 

@@ -175,7 +175,10 @@ public final class MockS3 implements AutoCloseable {
                         : exchange.getRequestURI().getPath().replaceFirst("^/[^/]*/?", ""),
                 query.containsKey("delimiter"),
                 header(exchange, "Authorization").replaceFirst(".*Credential=([^/]*).*", "$1"));
-        requests.add(request);
+        // Whether a process still has to try the conditions of this port depends on the earlier tests.
+        if (!request.key().contains(".akkord-probe-")) {
+            requests.add(request);
+        }
         return refusal.apply(request).orElseGet(() -> switch (request.method()) {
             case "LIST" -> list(request, query);
             case "GET", "HEAD" -> read(request, exchange);
