@@ -25,6 +25,7 @@ final class StreamRecords {
     private static final String INTERNAL = "io.akkord.stream.internal.";
     private static final String ROUND = "io.akkord.stream.round.";
     private static final String ENCODING = "encoding";
+    private static final String SKIPS_UNDERSCORES = "skipsUnderscores";
     private static final String TIME = "time";
     private static final String REPLACES_TIMESTAMPS = "replacesTimestamps";
 
@@ -35,8 +36,10 @@ final class StreamRecords {
             entry(
                     "io.akkord.stream.file.Folder",
                     RecordChange.ofMembers(
-                            stored -> stored.with(ENCODING, Optional.of(GuessedText.NAME)),
-                            present -> present.with(ENCODING, GuessedText.unlessGuessed(present.get(ENCODING))))),
+                            stored -> stored.with(ENCODING, Optional.of(GuessedText.NAME))
+                                    .with(SKIPS_UNDERSCORES, true),
+                            present -> present.without(SKIPS_UNDERSCORES)
+                                    .with(ENCODING, GuessedText.unlessGuessed(present.get(ENCODING))))),
             entry(INTERNAL + "job.Layout$Node", plain("lateness", "latenessMillis", 0L)),
             entry(
                     INTERNAL + "outbox.Outbox",

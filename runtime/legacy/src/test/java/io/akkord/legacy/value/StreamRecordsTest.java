@@ -159,6 +159,7 @@ class StreamRecordsTest extends StreamFixture {
         Files.writeString(logs.resolve("d"), "plain\nŁódź\n", Charset.forName("windows-1250"));
         StoredRecord stored = stored("file.Folder", 0xd8531690, logs.toString(), "*", 100L);
         Folder folder = (Folder) read(stored);
+        assertThat(folder.skipsUnderscores()).isTrue();
         Kept sink = Kept.fresh();
 
         StreamStatus end = streams.text(folder)

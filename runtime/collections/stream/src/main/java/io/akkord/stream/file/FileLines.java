@@ -82,7 +82,7 @@ final class FileLines {
         if (Storage.isUrl(folder.path())) {
             return Optional.empty();
         }
-        List<LogFile> files = new ArrayList<>(new FolderListing(folder.path(), folder.glob(), true, List.of()).files());
+        List<LogFile> files = new ArrayList<>(new FolderListing(folder, true, List.of()).files());
         files.replaceAll(file -> file.in(folder.charset()));
         files.sort(Comparator.comparing((LogFile file) ->
                         !file.stamp().inode().equals(memo.stamp().inode()))

@@ -27,8 +27,10 @@ import java.util.Optional;
  * @param glob the pattern that selects files, as described for {@link #matching}
  * @param batchBytes the approximate maximum number of bytes per batch, across all files
  * @param encoding the name of the charset of files without a byte order mark, as described for {@link #withEncoding}
+ * @param skipsUnderscores whether a bucket's files with a leading underscore are left out even if they look like data
  */
-public record Folder(String path, String glob, long batchBytes, Optional<String> encoding) implements Source {
+public record Folder(String path, String glob, long batchBytes, Optional<String> encoding, boolean skipsUnderscores)
+        implements Source {
 
     private static final long BATCH_BYTES = 8 << 20;
     private static final long WHOLE_BATCH_BYTES = 32 << 20;
@@ -56,7 +58,7 @@ public record Folder(String path, String glob, long batchBytes, Optional<String>
      * @throws IllegalArgumentException if the path is the URL of a web server, which cannot be listed
      */
     public static Folder of(String path) {
-        return new Folder(Storage.absolute(path), "*", BATCH_BYTES, Optional.empty());
+        return new Folder(Storage.absolute(path), "*", BATCH_BYTES, Optional.empty(), false);
     }
 
     /**
@@ -67,7 +69,7 @@ public record Folder(String path, String glob, long batchBytes, Optional<String>
      * @param names a glob such as {@code app.log*}, which replaces the previous glob; the default is {@code *}
      */
     public Folder matching(String names) {
-        return new Folder(path, names, batchBytes, encoding);
+        return new Folder(path, names, batchBytes, encoding, skipsUnderscores);
     }
 
     /**
@@ -77,7 +79,7 @@ public record Folder(String path, String glob, long batchBytes, Optional<String>
      * @throws IllegalArgumentException if the size is not positive
      */
     public Folder withBatchBytes(long bytes) {
-        return new Folder(path, glob, bytes, encoding);
+        return new Folder(path, glob, bytes, encoding, skipsUnderscores);
     }
 
     /**
@@ -93,7 +95,7 @@ public record Folder(String path, String glob, long batchBytes, Optional<String>
      */
     public Folder withEncoding(Charset charset) {
         LogFile.requireLineEnds(charset);
-        return new Folder(path, glob, batchBytes, Optional.of(charset.name()));
+        return new Folder(path, glob, batchBytes, Optional.of(charset.name()), skipsUnderscores);
     }
 
     Optional<Charset> charset() {

@@ -32,10 +32,15 @@ final class FolderListing {
     private static final Pattern HIDDEN =
             Pattern.compile("(^|/)_([^/=]*/|SUCCESS$|temporary-|started_|committed_)|\\.crc$|_\\$folder\\$$");
 
+    /** A glob in which the name of a file may begin with an underscore that is written out. */
+    private static final Pattern SPELLED = Pattern.compile("(^|[/{,])_[^/]*$");
+
     private final Storage storage = Storage.guarded();
     private final String root;
     private final Predicate<String> pattern;
     private final boolean matchesPaths;
+    private final boolean spellsUnderscore;
+    private final boolean skipsUnderscores;
     private final int depth;
     private final List<String> excluded;
 
@@ -43,14 +48,17 @@ final class FolderListing {
      * @param descends whether to enter the subfolders of a local folder
      * @param outputFolders are left out, so that a stream does not read what it has written
      */
-    FolderListing(String root, String glob, boolean descends, List<String> outputFolders) {
+    FolderListing(Folder folder, boolean descends, List<String> outputFolders) {
+        this.root = folder.path();
+        String glob = folder.glob();
         String prefix = root.endsWith("/") ? root : root + "/";
         this.excluded = outputFolders.stream()
-                .filter(folder -> folder.startsWith(prefix))
-                .map(folder -> folder.substring(prefix.length()).replaceFirst("/*$", "/"))
+                .filter(output -> output.startsWith(prefix))
+                .map(output -> output.substring(prefix.length()).replaceFirst("/*$", "/"))
                 .toList();
         String relative = glob.startsWith("/") ? glob.substring(1) : glob;
-        this.root = root;
+        this.spellsUnderscore = SPELLED.matcher(glob).find();
+        this.skipsUnderscores = folder.skipsUnderscores();
         this.pattern = LocalPath.glob(relative);
         this.matchesPaths = glob.contains("/");
         int reach = matchesPaths && !glob.contains("**") ? relative.split("/").length : Integer.MAX_VALUE;
@@ -58,7 +66,10 @@ final class FolderListing {
     }
 
     List<LogFile> files() throws IOException {
-        return Storage.isUrl(root) ? remoteFiles(root) : localFiles();
+        if (!Storage.isUrl(root)) {
+            return localFiles();
+        }
+        return spellsUnderscore && !skipsUnderscores ? filesWithUnderscores() : remoteFiles(root, !skipsUnderscores);
     }
 
     /** Also lists the remote files whose names begin with an underscore, as those of cameras do. */
@@ -66,11 +77,11 @@ final class FolderListing {
         if (!Storage.isUrl(root)) {
             return localFiles();
         }
-        List<LogFile> files = remoteFiles(Storage.resolve(root, "**/{*,_*}")).stream()
+        List<LogFile> files = remoteFiles(Storage.resolve(root, "**/{*,_*}"), false).stream()
                 .filter(file -> !HIDDEN.matcher(file.name()).find())
                 .toList();
         // A pattern finds nothing below a file, which only the plain listing refuses.
-        return files.isEmpty() ? files() : files;
+        return files.isEmpty() ? remoteFiles(root, false) : files;
     }
 
     /** Whether the files of a folder appear at once and complete. */
@@ -84,18 +95,24 @@ final class FolderListing {
         });
     }
 
-    private List<LogFile> remoteFiles(String selection) throws IOException {
+    private List<LogFile> remoteFiles(String selection, boolean refusesHiddenData) throws IOException {
         try {
             Location folder = Location.of(root);
             List<LogFile> files = new ArrayList<>();
-            for (StoredFile file : Listing.ofRemaining(storage, selection).files()) {
+            Listing listing = Listing.ofRemaining(storage, selection);
+            for (StoredFile file : listing.files()) {
                 if (!file.url().startsWith(folder.url() + "/")) {
                     throw new StreamException(folder + " is not a folder; name one, and select files with matching()");
                 }
                 String name = folder.relative(Location.of(file.url()));
-                if (matches(name) && excluded.stream().noneMatch(name::startsWith)) {
+                if (isSelected(name)) {
                     files.add(LogFile.remote(name, file));
                 }
+            }
+            if (refusesHiddenData) {
+                listing.underscored().stream()
+                        .filter(hidden -> isSelected(folder.relative(hidden)))
+                        .forEach(hidden -> requireNoData(hidden, files));
             }
             return files;
         } catch (NoSuchFileException none) {
@@ -103,6 +120,22 @@ final class FolderListing {
             return List.of();
         } catch (TableFormats.TableFolderException table) {
             throw new StreamException(table.getReason(), table);
+        }
+    }
+
+    private boolean isSelected(String name) {
+        return matches(name) && excluded.stream().noneMatch(name::startsWith);
+    }
+
+    /** A file looks like data if it has the ending of the others. While there are none, any ending will do. */
+    private static void requireNoData(Location hidden, List<LogFile> others) {
+        String ending = Listing.ending(hidden.name());
+        if (others.isEmpty()
+                ? hidden.name().contains(".")
+                : others.stream().anyMatch(file -> Listing.ending(file.name()).equals(ending))) {
+            throw new StreamException(
+                    hidden + " looks like data, but in a bucket names that begin with _ are hidden; call"
+                            + " matching(\"{*,_*}\") to read such files, or matching(\"[!_]*\") to leave them out");
         }
     }
 

@@ -63,8 +63,7 @@ final class FolderSurvey {
         this.isTimed = !(survey instanceof UntimedSurvey);
         this.now = survey.now().toEpochMilli();
         this.listing = new FolderListing(
-                folder.path(),
-                folder.glob(),
+                folder,
                 isTimed || namesDepth(),
                 SourceUse.of(survey).map(SourceUse::outputFolders).orElse(List.of()));
         for (Range last : survey.last().values()) {

@@ -98,7 +98,7 @@ final class WholeFilesSurvey {
 
     private List<LogFile> files() throws IOException {
         boolean wantsDrafts = isDraft(folder.glob());
-        FolderListing listing = new FolderListing(folder.path(), folder.glob(), true, outputFolders);
+        FolderListing listing = new FolderListing(folder, true, outputFolders);
         return listing.filesWithUnderscores().stream()
                 .filter(file -> wantsDrafts || !isDraft(file.name()))
                 .toList();

@@ -22,9 +22,11 @@ import java.util.stream.Collectors;
  * The committed files that a pattern means.
  *
  * @param warnings sentences about what the user may have meant differently, such as data files with hidden names
+ * @param underscored the files with content that are left out for a leading underscore, and that no writer puts beside data
  * @param doubt why a reader of complete data should refuse the pattern
  */
-public record Listing(List<StoredFile> files, List<String> warnings, Optional<String> doubt) {
+public record Listing(
+        List<StoredFile> files, List<String> warnings, Optional<String> doubt, List<Location> underscored) {
     private static final int MOST_WALKS = 10;
 
     /** What Hadoop, Spark, their relatives and macOS put beside data. */
@@ -45,7 +47,7 @@ public record Listing(List<StoredFile> files, List<String> warnings, Optional<St
     private static Listing of(Storage storage, String pattern, boolean needsAllParts) throws IOException {
         Location location = Location.of(pattern);
         return location.isWeb()
-                ? new Listing(List.of(Previews.takeOrStat(storage, pattern)), List.of(), Optional.empty())
+                ? new Listing(List.of(Previews.takeOrStat(storage, pattern)), List.of(), Optional.empty(), List.of())
                 : of(
                         StorageAccess.INSTANCE.store(storage, location),
                         StorageAccess.INSTANCE.guard(storage),
@@ -93,7 +95,8 @@ public record Listing(List<StoredFile> files, List<String> warnings, Optional<St
                                 .filter(file -> needsAllParts || !file.isDisplaced())
                                 .toList()),
                         List.copyOf(warnings),
-                        doubt(walk));
+                        doubt(walk),
+                        underscored(walk));
             }
             before = after;
         }
@@ -154,18 +157,28 @@ public record Listing(List<StoredFile> files, List<String> warnings, Optional<St
     /** DuckDB reads such a file and Spark skips it, so only the user knows what is meant. */
     private static Optional<String> doubt(Walk walk) {
         Set<String> endings = walk.files().stream().map(Listing::ending).collect(Collectors.toSet());
-        return walk.hidden().stream()
-                .filter(entry -> !entry.isFolder() && entry.size() > 0 && endings.contains(ending(entry)))
-                .map(Entry::location)
-                .filter(file -> file.name().startsWith("_")
-                        && !BOOKKEEPING.matcher(file.name()).matches())
+        return underscored(walk).stream()
+                .filter(file -> endings.contains(ending(file.name())))
                 .findFirst()
                 .map(file -> file + " looks like data, but names that begin with _ are hidden; write {*,_*} in the"
                         + " pattern to read such files, or [!_]* to leave them out");
     }
 
+    private static List<Location> underscored(Walk walk) {
+        return walk.hidden().stream()
+                .filter(entry -> !entry.isFolder() && entry.size() > 0)
+                .map(Entry::location)
+                .filter(file -> file.name().startsWith("_")
+                        && !BOOKKEEPING.matcher(file.name()).matches())
+                .toList();
+    }
+
     private static String ending(Entry entry) {
-        String name = entry.location().name();
+        return ending(entry.location().name());
+    }
+
+    /** Returns what follows the last dot of a name, or all of it. */
+    public static String ending(String name) {
         return name.substring(name.lastIndexOf('.') + 1);
     }
 }

@@ -2,6 +2,7 @@ package io.akkord.samples.bucket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.Akkord;
 import io.akkord.api.Session;
@@ -85,6 +86,23 @@ class BucketStreamsTest {
                 .containsExactly("57\n58\n59\n");
         assertThat(STORAGE.find(folder + "/dt=1970-01-01/hour=00/minute=00/_SUCCESS"))
                 .isPresent();
+    }
+
+    @Test
+    void aFileWithALeadingUnderscoreThatLooksLikeDataNeedsAChoice() throws Exception {
+        String url = S3Server.shared().newFolder();
+        for (String name : List.of("jan.json", "_SUCCESS", "_notes.txt", "_temporary/a.json")) {
+            STORAGE.write(url + "/" + name, out -> out.write(name.getBytes(UTF_8)));
+        }
+        Folder folder = Folder.of(url);
+        assertThat(folder.survey(Map.of(), true)).hasSize(1);
+
+        STORAGE.write(url + "/2026/_feb.json", out -> out.write('1'));
+        assertThatThrownBy(() -> folder.survey(Map.of(), true)).hasMessageContainingAll("_feb.json", "{*,_*}", "[!_]*");
+        assertThat(folder.matching("{*,_*}.json").survey(Map.of(), true)).hasSize(2);
+        assertThat(folder.matching("[!_]*").survey(Map.of(), true)).hasSize(1);
+        assertThat(new Folder(url, "*", 1024, Optional.empty(), true).survey(Map.of(), true))
+                .hasSize(1);
     }
 
     private static void upload(String url, List<Visit> visits) throws IOException {
