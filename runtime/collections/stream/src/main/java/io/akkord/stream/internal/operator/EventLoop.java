@@ -2,8 +2,8 @@ package io.akkord.stream.internal.operator;
 
 import io.akkord.stream.internal.state.Partition;
 import io.akkord.stream.internal.state.PartitionState;
+import io.akkord.stream.internal.state.PartitionState.Keyed;
 import io.akkord.stream.internal.state.StateEntry;
-import io.akkord.stream.internal.state.StateKey;
 import io.akkord.stream.internal.time.Event;
 import io.akkord.stream.internal.time.Position;
 import io.akkord.stream.internal.time.Watermark;
@@ -24,10 +24,8 @@ public final class EventLoop {
 
     static final int BYTES_PER_ENTRY = 256;
 
-    private record Fresh(StateKey key, Event event) {}
-
-    private static final Comparator<Fresh> BY_POSITION = Comparator.comparing(
-                    (Fresh each) -> each.event().position())
+    private static final Comparator<Keyed> BY_POSITION = Comparator.comparing(
+                    (Keyed each) -> each.event().position())
             .thenComparingLong(each -> each.key().order());
 
     private final KeyedOperator operator;
@@ -78,11 +76,11 @@ public final class EventLoop {
     public Optional<Position> run(List<Event> events, int timerRank, long clockMillis) throws Exception {
         // Records that the operator has buffered before it was changed to the order of arrival come first.
         boolean isOnArrival = operator.release() == KeyedOperator.Release.ON_ARRIVAL && state.firstBuffered() == null;
-        Stream<Fresh> arrived = events.stream().map(event -> new Fresh(state.key(event.key()), event));
-        Deque<Fresh> fresh =
+        Stream<Keyed> arrived = events.stream().map(event -> new Keyed(state.key(event.key()), event));
+        Deque<Keyed> fresh =
                 (isOnArrival ? arrived : arrived.sorted(BY_POSITION)).collect(Collectors.toCollection(ArrayDeque::new));
         while ((isOnArrival || operator.release() == KeyedOperator.Release.AT_ONCE) && !fresh.isEmpty()) {
-            Fresh next = fresh.remove();
+            Keyed next = fresh.remove();
             if (handler.defers(next.event())) {
                 state.buffer(next.key(), next.event());
             } else {
@@ -93,7 +91,7 @@ public final class EventLoop {
         handler.finish(
                 timerRank,
                 position -> watermark.passes(position) && (left.isEmpty() || position.compareTo(left.get()) < 0));
-        fresh.forEach(waiting -> state.buffer(waiting.key(), waiting.event()));
+        state.buffer(fresh);
         if (left.isEmpty()) {
             fireClockTimers(timerRank, watermark.isEnd() ? Watermark.END : clockMillis);
         }
@@ -117,14 +115,14 @@ public final class EventLoop {
         }
     }
 
-    private Optional<Position> runInOrder(Deque<Fresh> fresh, int timerRank) throws Exception {
+    private Optional<Position> runInOrder(Deque<Keyed> fresh, int timerRank) throws Exception {
         PartitionState.Pending buffered = dueRecord();
         while (!Thread.interrupted()) {
             PartitionState.Pending timer = dueTimer(timerRank);
             boolean isTimer =
                     timer != null && (buffered == null || timer.position().compareTo(buffered.position()) < 0);
             PartitionState.Pending stored = isTimer ? timer : buffered;
-            Fresh next = fresh.peek();
+            Keyed next = fresh.peek();
             if (next != null
                     && budget.allows(next.event().position())
                     && releases(operator, watermark, next.event().position())
@@ -149,7 +147,7 @@ public final class EventLoop {
         return state.bytesRead() + handler.extraBytes();
     }
 
-    private static boolean precedes(Fresh fresh, PartitionState.@Nullable Pending stored) {
+    private static boolean precedes(Keyed fresh, PartitionState.@Nullable Pending stored) {
         if (stored == null) {
             return true;
         }

@@ -17,7 +17,10 @@ enum KeySpace {
     BUFFER(3 * Long.BYTES + Integer.BYTES),
 
     /** Processing-time timers, by their time. */
-    CLOCK_TIMERS(Long.BYTES);
+    CLOCK_TIMERS(Long.BYTES),
+
+    /** Sorted runs of entries of {@link #BUFFER}, by the first of them. */
+    RUNS(3 * Long.BYTES + Integer.BYTES);
 
     private static final List<KeySpace> ALL = List.of(values());
 

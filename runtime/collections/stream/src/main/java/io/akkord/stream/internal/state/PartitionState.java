@@ -10,6 +10,7 @@ import io.akkord.stream.internal.time.Watermark;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,9 @@ public final class PartitionState implements AutoCloseable {
     /** An entry with its key and suffix. */
     public record Row(StateKey key, byte[] suffix, StateEntry entry) {}
 
+    /** A record with its key. */
+    public record Keyed(StateKey key, Event event) {}
+
     /** The first entry of the timers or of the buffer, before it is decoded. */
     public record Pending(Position position, long keyOrder, Map.Entry<byte[], byte[]> stored) {}
 
@@ -31,7 +35,7 @@ public final class PartitionState implements AutoCloseable {
     private final long batch;
     private final Transaction transaction;
     private final Transaction.Queue timers;
-    private final Transaction.Queue buffer;
+    private final RecordBuffer buffer;
     private final Transaction.Queue clockTimers;
     private final EntryCodec codec = new EntryCodec();
     private final Map<Object, StateKey> keys = new HashMap<>();
@@ -45,8 +49,7 @@ public final class PartitionState implements AutoCloseable {
         this.transaction = new Transaction(replica.store());
         this.timers = transaction.queue(
                 KeySpace.TIMERS.start().sortableLong(partition.firstTimer()).toBytes());
-        this.buffer = transaction.queue(
-                KeySpace.BUFFER.start().sortableLong(partition.firstBuffered()).toBytes());
+        this.buffer = new RecordBuffer(transaction, partition.firstBuffered());
         this.clockTimers = transaction.queue(KeySpace.CLOCK_TIMERS
                 .start()
                 .sortableLong(partition.firstClockTimer().orElse(Watermark.END))
@@ -135,6 +138,17 @@ public final class PartitionState implements AutoCloseable {
 
     /** Keeps a record until the watermark has passed its position. */
     public void buffer(StateKey key, Event event) {
+        buffer.add(hold(key, event));
+    }
+
+    /** Keeps many records, which is cheapest if they are sorted. */
+    public void buffer(Collection<Keyed> records) {
+        List<Map.Entry<byte[], byte[]>> entries = new ArrayList<>(records.size());
+        records.forEach(each -> entries.add(hold(each.key(), each.event())));
+        buffer.addAll(entries);
+    }
+
+    private Map.Entry<byte[], byte[]> hold(StateKey key, Event event) {
         held++;
         Position at = event.position();
         PackedWriter start = KeySpace.BUFFER
@@ -143,7 +157,7 @@ public final class PartitionState implements AutoCloseable {
                 .fixedInt(at.rank())
                 .sortableLong(at.sequence())
                 .sortableLong(at.tie());
-        transaction.put(
+        return Map.entry(
                 key.stored(start, appended(new PackedWriter())),
                 codec.encode(key, new StateEntry(event.side(), event.value(), event.time())));
     }
@@ -179,9 +193,11 @@ public final class PartitionState implements AutoCloseable {
 
     /** Removes a timer or a buffered record. */
     public Row take(Pending pending) {
-        transaction.delete(pending.stored().getKey());
         if (KeySpace.BUFFER.contains(pending.stored().getKey())) {
+            buffer.remove(pending.stored());
             held--;
+        } else {
+            transaction.delete(pending.stored().getKey());
         }
         return codec.row(pending.stored());
     }
@@ -201,6 +217,7 @@ public final class PartitionState implements AutoCloseable {
 
     /** Makes the changes durable. Nothing can be read or written afterwards. */
     public Partition commit() throws IOException {
+        buffer.flush();
         long firstTimer = timeOf(firstTimer(0));
         long firstBuffered = timeOf(firstBuffered());
         Optional<Long> firstClockTimer = Optional.ofNullable(firstClockTimer(0)).map(PartitionState::timeOf);

@@ -49,7 +49,7 @@ public record Rescaling(PartitionId target, int parallelism, long batch)
     private void copy(StateVersion version, Replica to, AtomicLong held) throws IOException {
         try (Replica from = new Replica(target)) {
             from.moveTo(version);
-            try (SortedStore.Cursor entries = from.store().scanAll()) {
+            try (SortedStore.Cursor entries = RecordBuffer.unpacked(from.store().scanAll())) {
                 for (byte[] chunk = nextChunk(entries, held); chunk.length > 0; chunk = nextChunk(entries, held)) {
                     to.apply(new PackedReader(chunk));
                 }

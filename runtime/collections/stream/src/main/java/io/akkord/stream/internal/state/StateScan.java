@@ -19,7 +19,8 @@ public record StateScan(PartitionId id, DeclaredTypes declared) implements Opera
         EntryCodec codec = new EntryCodec();
         try (Replica replica = new Replica(id)) {
             replica.moveTo(version);
-            try (SortedStore.Cursor entries = replica.store().scanAll()) {
+            try (SortedStore.Cursor entries =
+                    RecordBuffer.unpacked(replica.store().scanAll())) {
                 for (Map.Entry<byte[], byte[]> stored = entries.next(); stored != null; stored = entries.next()) {
                     check(codec.row(stored), codec);
                 }
