@@ -2,13 +2,15 @@ package io.akkord.array;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.api.internal.Recorded;
 import io.akkord.array.internal.store.ArrayFile;
 import io.akkord.array.internal.store.InputVersions;
+import io.akkord.array.internal.store.OutputVersions;
 import io.akkord.array.internal.store.Stack;
 import io.akkord.array.internal.store.Zarr;
+import io.akkord.storage.StoredFile;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +54,7 @@ public final class ChunkedArrays {
      * recorded as written.
      *
      * <p>Repeating a finished call returns its recorded result and writes nothing. It throws a
-     * {@link io.akkord.api.GraphRejectedException} if the input files have changed or the output was deleted. So does
+     * {@link io.akkord.api.GraphRejectedException} if the input files have changed or the output has changed. So does
      * another expression or destination under the same name, so use a different name for each call.
      *
      * <pre>{@code
@@ -74,7 +76,7 @@ public final class ChunkedArrays {
     }
 
     /**
-     * Opens a Zarr array of version 2 or 3, reading only its metadata. As in xarray, the attributes {@code scale_factor}
+     * Opens a Zarr array of version 2 or 3, without reading its chunks. As in xarray, the attributes {@code scale_factor}
      * and {@code add_offset} are applied, and elements that equal {@code _FillValue} or {@code missing_value} become NaN.
      *
      * @param url the path or URL of the array's directory
@@ -159,7 +161,7 @@ public final class ChunkedArrays {
      */
     public void writeZarr(Chunked array, String url, int version) {
         ArrayFile directory = ArrayFile.of(url);
-        write(ZarrArrays.saving(array, directory, version, overwrites), directory, _ -> Zarr.isComplete(directory));
+        write(ZarrArrays.saving(array, directory, version, overwrites), directory, _ -> Zarr.allChunks(directory));
     }
 
     /**
@@ -180,33 +182,28 @@ public final class ChunkedArrays {
         return write(
                 Task.gather(NumpyFiles.savingStack(array, url, overwrites)),
                 ArrayFile.of(url),
-                files -> Stack.isComplete(ArrayFile.of(url), files.size()));
+                files -> Stack.allFiles(ArrayFile.of(url), files.size()));
     }
 
-    private interface OutputTest<T> {
-        boolean isComplete(T result) throws IOException;
+    /** Lists the files of an output, or nothing if one is missing. */
+    private interface Output<T> {
+        Optional<List<StoredFile>> files(T result) throws IOException;
     }
 
-    private <T> T write(Task<T> task, ArrayFile directory, OutputTest<T> output) {
-        if (graph == null || !InputVersions.check(session, graph, task)) {
+    private <T> T write(Task<T> task, ArrayFile directory, Output<T> output) {
+        String name = graph;
+        if (name == null) {
             return run(task);
         }
+        boolean isRepeated = InputVersions.check(session, name, task);
         T result = run(task);
-        String name = graph;
-        Recorded.value("the output of the graph " + name, () -> requireOutput(name, directory, result, output));
+        new OutputVersions(session, name, directory.toString())
+                .check(
+                        isRepeated,
+                        () -> output.files(result)
+                                .orElseThrow(() -> InputVersions.refusal(
+                                        name, "its output " + directory + " or a part of it has been deleted")));
         return result;
-    }
-
-    /** Returns true, which a task records so that its replays do not look again. */
-    private static <T> boolean requireOutput(String graph, ArrayFile directory, T result, OutputTest<T> output) {
-        try {
-            if (!output.isComplete(result)) {
-                throw InputVersions.refusal(graph, "its output " + directory + " or a part of it has been deleted");
-            }
-            return true;
-        } catch (IOException e) {
-            throw directory.failed("check", e);
-        }
     }
 
     private <T> T run(Task<T> task) {

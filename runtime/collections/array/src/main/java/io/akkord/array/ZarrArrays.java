@@ -38,7 +38,7 @@ public final class ZarrArrays {
     private ZarrArrays() {}
 
     /**
-     * Opens a Zarr directory as a lazy array, reading only its metadata.
+     * Opens a Zarr directory as a lazy array, without reading its chunks.
      *
      * <p>As in xarray, the attributes {@code scale_factor} and {@code add_offset} are applied, and elements that equal
      * {@code _FillValue} or {@code missing_value} become NaN. {@link ChunkedArrays#rawZarr} gives the stored numbers.

@@ -14,6 +14,7 @@ import io.akkord.execution.inline.InlineSession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -167,6 +168,25 @@ class ChunkedArraysTest {
         assertThat(job.get().longs()).containsExactly(2 * 66 - 8 - 11);
         session.delete(GraphId.of("job.inputs"));
         assertThatThrownBy(job::get).hasMessageContaining("cannot be compared");
+    }
+
+    @Test
+    void aChunkThatIsWrittenInPlaceIsNoticedInTheInputAndTheOutput() throws IOException {
+        arrays.writeZarr(numbers().plus(1), at("other"));
+        Runnable zarr = () -> arrays.named("zarr").writeZarr(numbers(), at("out"));
+        Runnable stack = () -> arrays.named("stack").writeNpyStack(numbers(), at("stack"));
+        Runnable own = () -> session.compute("own", ZarrArrays.saving(arrays.zarr(at("out")), at("copy"), 3));
+        List.of(zarr, zarr, stack, stack, own, own).forEach(Runnable::run);
+
+        Files.move(folder.resolve("other/c/0/0"), folder.resolve("out/c/0/0"), StandardCopyOption.REPLACE_EXISTING);
+        arrays.overwrite().writeNpyStack(numbers().plus(1), at("stack"));
+        assertThatThrownBy(own::run).isInstanceOf(GraphRejectedException.class);
+        assertThatThrownBy(zarr::run).hasMessageContaining(at("out") + " has been overwritten");
+        assertThatThrownBy(stack::run).hasMessageContaining(at("stack") + " has been overwritten");
+
+        session.delete(GraphId.of("stack"));
+        Runnable again = () -> arrays.overwrite().named("stack").writeNpyStack(numbers(), at("stack"));
+        List.of(again, again).forEach(Runnable::run);
     }
 
     static String sumOnce(String url) {

@@ -9,15 +9,13 @@ import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.store.Location;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes one image to a directory. Writing it again does no harm, because the file then has the same bytes. */
@@ -76,23 +74,25 @@ record ImageWriting(String folder, String ending, int quality, boolean overwrite
                 .toList();
     }
 
-    /** Returns true, which a task records so that its replays do not look again. */
-    boolean requireWritten(String graph, List<Saved> written) {
+    /** Returns the files that a named graph has written, and refuses it if one is gone. */
+    List<StoredFile> present(String graph, List<Saved> written) throws IOException {
+        Map<String, StoredFile> listed = new HashMap<>();
         try {
-            Set<String> present = Storage.guarded().files(folder, Integer.MAX_VALUE).stream()
-                    .map(StoredFile::url)
-                    .collect(Collectors.toSet());
-            for (Saved saved : written) {
-                if (!present.contains(saved.file())
-                        && Storage.guarded().find(saved.file()).isEmpty()) {
-                    throw InputVersions.refusal(graph, "its output " + saved.file() + " has been deleted");
-                }
-            }
-            return true;
-        } catch (NoSuchFileException e) {
-            throw InputVersions.refusal(graph, "its output " + folder + " has been deleted");
-        } catch (IOException e) {
-            throw new UncheckedIOException("the images in " + folder + " cannot be listed: " + e.getMessage(), e);
+            Storage.guarded().files(folder, Integer.MAX_VALUE).forEach(file -> listed.put(file.url(), file));
+        } catch (NoSuchFileException _) {
+            // The first file is reported.
         }
+        List<StoredFile> files = new ArrayList<>();
+        for (Saved saved : written) {
+            StoredFile file = listed.get(saved.file());
+            files.add(
+                    file != null
+                            ? file
+                            : Storage.guarded()
+                                    .find(saved.file())
+                                    .orElseThrow(() -> InputVersions.refusal(
+                                            graph, "its output " + saved.file() + " has been deleted")));
+        }
+        return files;
     }
 }

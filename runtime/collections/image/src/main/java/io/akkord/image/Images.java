@@ -4,6 +4,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Recorded;
 import io.akkord.array.internal.store.InputVersions;
+import io.akkord.array.internal.store.OutputVersions;
 import io.akkord.bag.Bag;
 import io.akkord.bag.Bags;
 import io.akkord.image.internal.kernel.Decoding;
@@ -62,7 +63,7 @@ public final class Images {
 
     /**
      * Returns a copy whose write runs as a {@linkplain Bag#named named graph}, which resumes after a crash. Repeating it is
-     * refused if the input files have changed or an output was deleted.
+     * refused if its input or output files have changed.
      */
     public Images named(String name) {
         return new Images(session, leftOut, Optional.of(name), overwrites);
@@ -163,11 +164,12 @@ public final class Images {
         ImageWriting writing = new ImageWriting(FileNames.absolute(folder), ending, quality, overwrites, true);
         writing.requireApartFromInputsOf(images.tasks().count());
         Bag<Processed<Saved>> written = images.map(writing);
-        Optional<String> repeated = graph.filter(name -> InputVersions.isRepeated(session, name));
+        boolean isRepeated =
+                graph.filter(name -> InputVersions.isRepeated(session, name)).isPresent();
         List<Saved> saved = ImageWriting.distinctFiles(
                 graph.map(written::named).orElse(written).toList());
-        repeated.ifPresent(
-                name -> Recorded.value("the output of the graph " + name, () -> writing.requireWritten(name, saved)));
+        graph.ifPresent(name -> new OutputVersions(session, name, writing.folder())
+                .check(isRepeated, () -> writing.present(name, saved)));
         return saved;
     }
 

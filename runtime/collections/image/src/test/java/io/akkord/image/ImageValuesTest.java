@@ -240,7 +240,7 @@ class ImageValuesTest {
     }
 
     @Test
-    void aNamedJobIsRefusedIfItsInputHasChangedOrItsOutputIsGone() throws IOException {
+    void aNamedJobIsRefusedIfItsInputOrOutputHasChanged() throws IOException {
         String input = folder.resolve("in").toString();
         String output = folder.resolve("out").toString();
         Image.of("a", noise(4, 4, 1)).write(input + "/a.png");
@@ -248,6 +248,8 @@ class ImageValuesTest {
         Runnable tasks = () -> session.compute("tasks", Images.files(input).rasters());
         List.of(write, write, tasks, tasks).forEach(Runnable::run);
 
+        Image.of("a", noise(3, 3, 1)).replace(output + "/a.png");
+        assertThatThrownBy(write::run).hasMessageContaining("has been overwritten");
         Files.delete(Path.of(output, "a.png"));
         assertThatThrownBy(write::run).hasMessageContaining("a.png has been deleted");
         Image.of("a", noise(5, 5, 1)).replace(input + "/a.png");

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  */
 public final class InputVersions {
 
-    private static final String UNKNOWN = "unknown";
+    static final String UNKNOWN = "unknown";
 
     /** A task keeps its slot while it waits for the note, which may need that slot. */
     private static final int PATIENCE_SECONDS = 30;
@@ -59,12 +59,11 @@ public final class InputVersions {
                 && Recorded.mayAdd("the check of the output of " + graph)
                 && Recorded.value(
                         "the graph " + graph,
-                        () -> state(RuntimeSession.of(session).unrecorded(), graph)
-                                .isPresent());
+                        () -> exists(RuntimeSession.of(session).unrecorded(), graph));
     }
 
     private static boolean look(Session session, String graph, Task<?> task) {
-        boolean isRepeated = state(session, graph).isPresent();
+        boolean isRepeated = exists(session, graph);
         Sources sources = Sources.of(List.of(task));
         if (!sources.files().isEmpty()) {
             String note = GraphId.of(graph + ".inputs").value();
@@ -75,6 +74,15 @@ public final class InputVersions {
             }
         }
         return isRepeated;
+    }
+
+    /** The note of the output of a deleted graph says nothing about its successor. */
+    private static boolean exists(Session session, String graph) {
+        boolean exists = state(session, graph).isPresent();
+        if (!exists) {
+            OutputVersions.forget(session, graph);
+        }
+        return exists;
     }
 
     public static GraphRejectedException refusal(String graph, String problem) {
@@ -108,7 +116,7 @@ public final class InputVersions {
         }
     }
 
-    private static String read(Session session, String note) {
+    static String read(Session session, String note) {
         if (state(session, note)
                 .filter(state -> state == GraphStatus.State.COMPLETED || !state.isFinal())
                 .isEmpty()) {
@@ -122,7 +130,7 @@ public final class InputVersions {
                         : versions);
     }
 
-    private static void write(Session session, String note, String version) {
+    static void write(Session session, String note, String version) {
         try {
             if (state(session, note).filter(GraphStatus.State::isFinal).isPresent()) {
                 session.delete(GraphId.of(note));
@@ -133,7 +141,7 @@ public final class InputVersions {
         }
     }
 
-    private static Optional<GraphStatus.State> state(Session session, String graph) {
+    static Optional<GraphStatus.State> state(Session session, String graph) {
         try {
             return Optional.of(Results.await(session.attach(graph).status()).state());
         } catch (GraphNotFoundException none) {
@@ -163,8 +171,12 @@ public final class InputVersions {
                 : Storage.guarded().files(source.located(), Integer.MAX_VALUE);
         return files.stream()
                 .filter(file -> !ArrayFolder.isTemporary(file.name()))
-                .map(file -> file.url() + " " + file.size() + " " + file.version())
+                .map(InputVersions::versionOf)
                 .toList();
+    }
+
+    static String versionOf(StoredFile file) {
+        return file.url() + " " + file.size() + " " + file.version();
     }
 
     /** Returns a digest of some texts in any order. */

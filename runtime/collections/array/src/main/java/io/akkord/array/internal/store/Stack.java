@@ -6,13 +6,16 @@ import io.akkord.array.internal.commit.ArrayCommit;
 import io.akkord.array.internal.commit.ArrayFolder;
 import io.akkord.array.internal.commit.WrittenFile;
 import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
 import io.akkord.storage.internal.store.Location;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Operations that save a stack of {@code .npy} files, which wait under hidden names for an {@link ArrayCommit}. */
@@ -32,13 +35,17 @@ public final class Stack {
         return file(directory, 0).exists();
     }
 
-    /** Whether a directory has the given number of files of a stack. */
-    public static boolean isComplete(ArrayFile directory, int files) throws IOException {
-        return exists(directory)
-                && Set.copyOf(directory.names())
-                        .containsAll(IntStream.range(0, files)
-                                .mapToObj(number -> number + ".npy")
-                                .toList());
+    /** Returns the files of a stack if a directory has the given number of them. */
+    public static Optional<List<StoredFile>> allFiles(ArrayFile directory, int count) throws IOException {
+        if (!exists(directory)) {
+            return Optional.empty();
+        }
+        Set<String> names =
+                IntStream.range(0, count).mapToObj(number -> number + ".npy").collect(Collectors.toSet());
+        List<StoredFile> files = Storage.guarded().files(directory.located(), 1).stream()
+                .filter(file -> names.contains(file.name()))
+                .toList();
+        return files.size() == count ? Optional.of(files) : Optional.empty();
     }
 
     private static ArrayFile file(ArrayFile directory, int number) {

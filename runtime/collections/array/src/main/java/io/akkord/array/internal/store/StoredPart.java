@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param path or URL of the file or the directory; must mean the same on all workers
  * @param type of the elements when the graph was built
- * @param version of the file, or of the directory's metadata. It makes reading a replaced array another task, so that no
+ * @param version of the file, or of the files of the directory. It makes reading a replaced array another task, so that no
  *     graph answers with the result of the former one.
  */
 public record StoredPart(String path, DType type, Region region, Optional<String> version) {

@@ -3,13 +3,18 @@ package io.akkord.array.internal.store;
 import io.akkord.array.Block;
 import io.akkord.array.internal.kernel.Rearrangement;
 import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Operations that read and write parts of Zarr arrays. */
 public final class Zarr {
+
+    private static final Pattern CHUNK = Pattern.compile("(c|\\d+)(\\.\\d+)*");
 
     private static final String SECOND = ".zarray";
     private static final String THIRD = "zarr.json";
@@ -47,20 +52,26 @@ public final class Zarr {
         return directory.resolve(SECOND).exists() || directory.resolve(THIRD).exists();
     }
 
-    /** Whether a directory has an array with a file for each chunk, as Akkord writes it. */
-    public static boolean isComplete(ArrayFile directory) throws IOException {
+    /** Returns the files of the chunks if a directory has an array with one for each, as Akkord writes it. */
+    public static Optional<List<StoredFile>> allChunks(ArrayFile directory) throws IOException {
         if (!exists(directory)) {
-            return false;
+            return Optional.empty();
         }
-        ZarrArray array = ZarrArray.open(directory);
-        long chunks = IntStream.range(0, array.shape().length)
-                .mapToLong(
-                        axis -> Math.ceilDiv(array.shape()[axis], array.grid().chunk()[axis]))
-                .reduce(1, Math::multiplyExact);
+        List<StoredFile> files = chunkFiles(directory);
+        return files.size() >= chunkCount(ZarrArray.open(directory)) ? Optional.of(files) : Optional.empty();
+    }
+
+    static double chunkCount(ZarrArray array) {
+        return IntStream.range(0, array.shape().length)
+                .mapToDouble(axis ->
+                        (double) Math.ceilDiv(array.shape()[axis], array.grid().chunk()[axis]))
+                .reduce(1, (product, count) -> product * count);
+    }
+
+    static List<StoredFile> chunkFiles(ArrayFile directory) throws IOException {
         return Storage.guarded().files(directory.located(), Integer.MAX_VALUE).stream()
-                        .filter(file -> file.name().matches("c|[0-9][0-9.]*"))
-                        .count()
-                >= chunks;
+                .filter(file -> CHUNK.matcher(file.name()).matches())
+                .toList();
     }
 
     public static byte[] bytesOf(Chunk chunk, Block block) {
