@@ -184,6 +184,28 @@ class NamedJobsTest extends WithTables {
         assertThat(warnings).isEmpty();
     }
 
+    static List<Amount> first(Row key, List<Amount> rows) {
+        return rows.subList(0, 1);
+    }
+
+    static List<Amount> all(Row key, List<Amount> rows) {
+        return rows;
+    }
+
+    @Test
+    void aRefusalNamesTheFunctionOfTheGroupsThatDiffers() {
+        Grouped groups = jobs.sql("select 1 as amount").groupBy("amount");
+        assertThat(groups.flatMapGroups(Amount.class, Amount.class, NamedJobsTest::first)
+                        .named("job")
+                        .rows())
+                .hasSize(1);
+
+        assertThatThrownBy(() -> groups.flatMapGroups(Amount.class, Amount.class, NamedJobsTest::all)
+                        .named("job")
+                        .rows())
+                .hasMessageContaining("the code of NamedJobsTest.all");
+    }
+
     /** Leaves the graphs of a job whose main graph was cancelled, and returns the task that it was meant to run. */
     private Task<List<StoredFile>> cancelled(Table job) {
         Task<List<StoredFile>> commit = job.write().overwrite().task(OutputFormat.PARQUET, at("out"));

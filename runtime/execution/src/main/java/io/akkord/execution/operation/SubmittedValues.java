@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -84,22 +85,22 @@ public final class SubmittedValues implements ValueComparison {
                                     .boxed()
                                     .flatMap(task -> LiteralBlock.decode(segment.literalsOf(task)).stream())
                                     .map(LiteralBlock.Entry::value))
-                    .forEach(value -> collect(decode(value), versions));
+                    .forEach(value -> collect(decode(value, codec::decodeWithoutClasses), versions));
         } catch (IllegalArgumentException malformed) {
             return Map.of();
         }
         return versions;
     }
 
-    private @Nullable Object decode(byte[] value) {
+    private static @Nullable Object decode(byte[] value, Function<byte[], @Nullable Object> reading) {
         try {
-            return codec.decodeWithoutClasses(value);
+            return reading.apply(value);
         } catch (UndecodableException | NotAllowedException _) {
             return null;
         }
     }
 
-    private static void collect(@Nullable Object value, Map<String, Set<Object>> versions) {
+    private void collect(@Nullable Object value, Map<String, Set<Object>> versions) {
         switch (value) {
             case Classless(String type, Map<?, ?> members)
             when type.equals(FILE) -> add("the input file " + members.get("url"), members, versions);
@@ -110,6 +111,11 @@ public final class SubmittedValues implements ValueComparison {
             case Portable<?> portable -> {
                 OperationSpec function = TableCodec.readOperation(
                         new PackedReader(ApiAccess.INSTANCE.nameOf(portable, _ -> new byte[0])));
+                if (function.belongsToLibrary()) {
+                    // It may wrap a function of the user.
+                    CapturedValues.of(function)
+                            .forEach(captured -> collect(decode(captured, codec::decodeWithoutLayouts), versions));
+                }
                 add(
                         "the code of "
                                 + (function.lambda() ? "a lambda in " + function.className() : function.displayName())

@@ -461,6 +461,14 @@ public final class ValueCodec {
         return decode(reader(bytes).withoutClasses());
     }
 
+    /**
+     * Reads a value that does not name its members, in order to search it. The end of an object is unknown then, so all that
+     * follows counts as its content, and one inside a collection may be undecodable.
+     */
+    public @Nullable Object decodeWithoutLayouts(byte[] bytes) {
+        return decode(reader(bytes).withoutLayouts());
+    }
+
     private ValueReader reader(byte[] bytes) {
         return new ValueReader(bytes, 0, bytes.length, classes).with(converters);
     }

@@ -55,6 +55,8 @@ final class ValueReader extends ByteReader {
     /** Not null while objects are read without their classes. */
     private @Nullable MemberFilter classless;
 
+    private boolean lacksLayouts;
+
     ValueReader(byte[] bytes, int from, int end, ClassFinder classes) {
         super(bytes, from, end);
         this.classes = classes;
@@ -204,6 +206,11 @@ final class ValueReader extends ByteReader {
         return this;
     }
 
+    ValueReader withoutLayouts() {
+        lacksLayouts = true;
+        return withoutClasses();
+    }
+
     boolean isClassless() {
         return classless != null;
     }
@@ -213,6 +220,13 @@ final class ValueReader extends ByteReader {
     Classless classless(int tag, StoredType type) {
         MemberFilter filter = classless;
         Layout layout = filter == null ? null : layout(Layout.key(tag, type.name()));
+        if (layout == null && lacksLayouts) {
+            List<@Nullable Object> rest = new ArrayList<>();
+            while (!atEnd()) {
+                rest.add(value());
+            }
+            return new Classless(type.name(), rest);
+        }
         if (filter == null || layout == null) {
             return null;
         }
