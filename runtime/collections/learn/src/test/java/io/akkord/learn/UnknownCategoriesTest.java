@@ -16,6 +16,7 @@ import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.Prepare;
 import io.akkord.learn.tree.Boosting;
 import io.akkord.learn.tree.Forest;
+import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,6 +67,22 @@ class UnknownCategoriesTest {
         assertThat(session.compute(CrossValidation.of(learner, customers("family"), 2))
                         .mean(Metric.ACCURACY))
                 .isGreaterThan(0.99);
+    }
+
+    @Test
+    void onlyASplitMakesAnEvaluationAcceptUnknownCategories() {
+        Model model = session.compute(Forest.ofTrees(3).fit(customers("basic")));
+        Table other =
+                Tables.in(session).sql("select i as day, 'Basic' as plan, i % 2 = 0 as leaves from range(20) t(i)");
+        Dataset byTime = Datasets.in(session).of(other).times("day").classes("leaves");
+
+        assertThat(List.of(
+                        byTime, Datasets.in(session).of(other).classes("leaves").sample(0.5, 1)))
+                .allSatisfy(test -> assertThatThrownBy(() -> session.compute(Evaluation.of(model, test)))
+                        .hasMessageContaining("'Basic'"));
+        assertThat(session.compute(Evaluation.of(model, byTime.split(0.5, 1).test()))
+                        .count())
+                .isEqualTo(10);
     }
 
     @Test

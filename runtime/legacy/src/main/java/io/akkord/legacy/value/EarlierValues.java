@@ -32,6 +32,7 @@ public final class EarlierValues implements OldValues {
             Map.entry("io.akkord.learn.convert.ImageFiles#pixelsOf", "pixelsOfAny"),
             Map.entry("io.akkord.learn.convert.ImageFiles#embeddingsOf", "embeddingsOfAny"),
             Map.entry("io.akkord.learn.convert.ImagePredictions#ofFiles", "ofAnyFiles"),
+            Map.entry("io.akkord.learn.evaluate.Judge#of", "ofAny"),
             Map.entry("io.akkord.learn.prepare.fitted.Indicators#of", "ofAny"),
             Map.entry("io.akkord.learn.prepare.fitted.CategoryCodes#of", "ofAny"),
             Map.entry("io.akkord.table.internal.convert.ArrayRows#stored", "storedWithNaN"));

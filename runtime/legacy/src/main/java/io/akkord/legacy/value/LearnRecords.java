@@ -35,7 +35,9 @@ final class LearnRecords {
                     RecordChange.ofMembers(
                             svm -> SHARD_ROWS.read(svm).with("allowsCascade", true),
                             svm -> SHARD_ROWS.write(svm).without("allowsCascade"))),
-            Map.entry("io.akkord.learn.evaluate.Judge", RecordChange.ofAdded("refusesUnknown", "refusesPositions")),
+            Map.entry(
+                    "io.akkord.learn.evaluate.Judge",
+                    RecordChange.ofAdded("refusesUnknown", "refusesPositions", "refusesEstimates", "keepsAll")),
             Map.entry(
                     "io.akkord.learn.svm.LinearSvm",
                     RecordChange.ofMembers(
@@ -156,7 +158,7 @@ final class LearnRecords {
 
     private static OldRecord writeDataset(OldRecord present) {
         OldRecord traits = new OldRecord(TRAITS);
-        OldRecord dataset = present;
+        OldRecord dataset = present.without("isSplit");
         for (String name : OF_TRAITS) {
             traits = traits.with(name, present.get(name));
             dataset = dataset.without(name);

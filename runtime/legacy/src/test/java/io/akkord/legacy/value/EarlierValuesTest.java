@@ -96,7 +96,8 @@ class EarlierValuesTest {
                         false,
                         Optional.empty(),
                         Optional.of("one class"),
-                        Optional.of(List.of("id"))));
+                        Optional.of(List.of("id")),
+                        false));
     }
 
     @ParameterizedTest

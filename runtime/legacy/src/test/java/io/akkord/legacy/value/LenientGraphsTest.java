@@ -19,6 +19,8 @@ import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.data.internal.Intake;
+import io.akkord.learn.evaluate.Evaluation;
+import io.akkord.learn.linear.LogisticRegression;
 import io.akkord.learn.prepare.Prepare;
 import io.akkord.learn.tree.internal.rows.Footprint;
 import io.akkord.legacy.Release;
@@ -27,6 +29,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +68,21 @@ class LenientGraphsTest {
 
         assertThat(earlier.compute(huge.shards(data, Optional.empty(), 10, "trees")))
                 .isEqualTo(2);
+    }
+
+    @Test
+    void theAreaUnderACurveMayBeAnEstimate() {
+        int count = 40_000;
+        double[] values = new SplittableRandom(1).doubles(count).toArray();
+        double[] labels = IntStream.range(0, count).mapToDouble(row -> row % 4).toArray();
+        List<String> classes = List.of("a", "b", "c", "d");
+        Dataset data = new Intake(earlier, Layout.ofShape(1), Target.classes("kind"))
+                .given(List.of(new Examples(Rows.of(count, 1, values), classes, labels, new double[0])));
+
+        Evaluation evaluation =
+                earlier.compute(Evaluation.of(LogisticRegression.ofCost(1).fit(data), data));
+        assertThat(evaluation.curve("a").histogram().dropped()).isPositive();
+        assertThat(evaluation.rocAuc()).isBetween(0.45, 0.55);
     }
 
     @Test

@@ -39,6 +39,7 @@ import java.util.stream.Stream;
  * @param splitKey the time or group column by which the rows are split
  * @param unlearnable why a model can be evaluated on the labels, but not fitted to them
  * @param mergedColumns the features in which different integers of the table have become the same double
+ * @param isSplit whether the rows are from one side of a split or fold, whose other side may lack some rare categories
  */
 public record Dataset(
         Layout stored,
@@ -49,7 +50,8 @@ public record Dataset(
         boolean isWeighted,
         Optional<SplitKey> splitKey,
         Optional<String> unlearnable,
-        Optional<List<String>> mergedColumns) {
+        Optional<List<String>> mergedColumns,
+        boolean isSplit) {
 
     /** Rows with fewer features are always dense. */
     private static final int FEWEST_SPARSE_FEATURES = 64;
@@ -74,7 +76,8 @@ public record Dataset(
                 isWeighted,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** Creates a dataset reference with immutable copies of the lists. */
@@ -289,7 +292,8 @@ public record Dataset(
     }
 
     private Split around(long seed, List<Long> from, List<Long> to) {
-        return new Split(cut(seed, from, to, false), cut(seed, from, to, true));
+        return new Split(
+                cut(seed, from, to, false).asSide(), cut(seed, from, to, true).asSide());
     }
 
     private Dataset cut(long seed, List<Long> from, List<Long> to, boolean inside) {
@@ -308,7 +312,8 @@ public record Dataset(
         if (left.isEmpty()) {
             throw new LearnException("of " + count() + " rows none would be left; give more rows, or a larger share");
         }
-        return new Dataset(stored, target, left, transforms, gap, hasWeights, splitKey, unlearnable, mergedColumns);
+        return new Dataset(
+                stored, target, left, transforms, gap, hasWeights, splitKey, unlearnable, mergedColumns, isSplit);
     }
 
     private List<Ranks> ranks() {
@@ -349,7 +354,8 @@ public record Dataset(
                 isWeighted,
                 splitKey,
                 unlearnable,
-                mergedColumns);
+                mergedColumns,
+                isSplit);
     }
 
     /** Applies all transforms and returns dense rows. */
@@ -363,17 +369,17 @@ public record Dataset(
     @WorkerCallable
     Examples transformedSparsely(Examples examples) {
         Rows rows = examples.rows();
-        boolean isPart = isPart();
+
         for (Transform transform : transforms) {
-            rows = (isPart ? transform.allowingUnknownCategories() : transform).applySparse(rows);
+            rows = (isSplit ? transform.allowingUnknownCategories() : transform).applySparse(rows);
         }
         return examples.with(rows);
     }
 
-    /** Returns whether the rows may come from a split, whose other side lacks some rare categories. */
-    boolean isPart() {
-        return splitKey.isPresent()
-                || partitions.stream().anyMatch(partition -> !partition.cuts().isEmpty());
+    /** Returns the same rows as one side of a split, whose other side may lack some rare categories. */
+    Dataset asSide() {
+        return new Dataset(
+                stored, target, partitions, transforms, gap, isWeighted, splitKey, unlearnable, mergedColumns, true);
     }
 
     /**

@@ -55,8 +55,8 @@ final class Internals implements DataAccess {
     }
 
     @Override
-    public boolean isPart(Dataset dataset) {
-        return dataset.isPart();
+    public Dataset asSide(Dataset dataset) {
+        return dataset.asSide();
     }
 
     @Override

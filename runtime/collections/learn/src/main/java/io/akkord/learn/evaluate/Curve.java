@@ -5,6 +5,7 @@ import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.internal.DataAccess;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
@@ -14,11 +15,16 @@ import java.util.stream.IntStream;
  * Holds the ROC and precision-recall curve of one class against all other classes. Use the curve to choose a decision
  * threshold.
  *
+ * <p>A curve has a point for each distinct probability if the test rows times the classes are at most 1,048,576. A larger
+ * one has a selection of these points, and still the exact areas.
+ *
  * @param label the name of the positive class
  * @param loss the weighted sum that the rows of this class contribute to the log loss
  * @param histogram the weights of positive and negative rows by predicted probability
+ * @param areas the exact areas, if the histogram has merged probabilities
+ * @param refusesEstimates whether an area that is not known exactly is an error
  */
-public record Curve(String label, double loss, Histogram histogram) {
+public record Curve(String label, double loss, Histogram histogram, Optional<Areas> areas, boolean refusesEstimates) {
     private static final int BINS_OF_ALL_CLASSES = 1 << 17;
     private static final int LEAST_BINS = 1 << 10;
 
@@ -34,7 +40,22 @@ public record Curve(String label, double loss, Histogram histogram) {
      */
     public record Point(double falsePositiveRate, double recall, double precision) {}
 
-    static Curve of(int label, double[] probabilities, Examples truth) {
+    /**
+     * Holds the areas under a curve.
+     *
+     * @param rocAuc the area under the ROC curve
+     * @param averagePrecision the area under the precision-recall step function
+     */
+    public record Areas(double rocAuc, double averagePrecision) {}
+
+    /** Creates a curve whose areas are computed from the histogram. */
+    public Curve(String label, double loss, Histogram histogram) {
+        this(label, loss, histogram, Optional.empty(), false);
+    }
+
+    static Curve of(int label, Outcome outcome, boolean keepsAll, boolean refusesEstimates) {
+        double[] probabilities = outcome.probabilities(label);
+        Examples truth = outcome.truth();
         double[] positive = new double[probabilities.length];
         double[] negative = new double[probabilities.length];
         double loss = 0;
@@ -46,12 +67,42 @@ public record Curve(String label, double loss, Histogram histogram) {
                 negative[row] = truth.weight(row);
             }
         }
-        int bins = Math.max(LEAST_BINS, BINS_OF_ALL_CLASSES / truth.classes().size());
-        return new Curve(truth.classes().get(label), loss, Histogram.of(bins, probabilities, positive, negative));
+        int bins = keepsAll
+                ? Histogram.UNLIMITED
+                : Math.max(LEAST_BINS, BINS_OF_ALL_CLASSES / truth.classes().size());
+        return new Curve(
+                truth.classes().get(label),
+                loss,
+                Histogram.of(bins, probabilities, positive, negative),
+                Optional.empty(),
+                refusesEstimates);
     }
 
     Curve plus(Curve other) {
-        return new Curve(label, loss + other.loss, histogram.plus(other.histogram));
+        return new Curve(
+                label,
+                loss + other.loss,
+                histogram.plus(other.histogram),
+                Optional.empty(),
+                refusesEstimates || other.refusesEstimates);
+    }
+
+    Curve with(Areas exact) {
+        return new Curve(label, loss, histogram, Optional.of(exact), refusesEstimates);
+    }
+
+    Curve allowingEstimates() {
+        return new Curve(label, loss, histogram, areas, false);
+    }
+
+    boolean hasAreas() {
+        return areas.isPresent() || histogram.dropped() == 0 || !refusesEstimates;
+    }
+
+    /** Whether there are positive and negative rows. */
+    boolean isDefined() {
+        return DoubleStream.of(histogram.positive()).sum() > 0
+                && DoubleStream.of(histogram.negative()).sum() > 0;
     }
 
     /**
@@ -132,16 +183,25 @@ public record Curve(String label, double loss, Histogram histogram) {
      * The result is NaN unless both kinds of rows occur.
      */
     public double rocAuc() {
-        return sum((before, point) ->
-                (point.falsePositiveRate - before.falsePositiveRate) * (point.recall + before.recall) / 2);
+        return areas.isPresent()
+                ? areas.get().rocAuc
+                : sum((before, point) ->
+                        (point.falsePositiveRate - before.falsePositiveRate) * (point.recall + before.recall) / 2);
     }
 
     /** Returns the average precision, which is the area under the precision-recall step function. */
     public double averagePrecision() {
-        return sum((before, point) -> (point.recall - before.recall) * point.precision);
+        return areas.isPresent()
+                ? areas.get().averagePrecision
+                : sum((before, point) -> (point.recall - before.recall) * point.precision);
     }
 
     private double sum(ToDoubleBiFunction<Point, Point> step) {
+        if (!hasAreas()) {
+            throw new LearnException(
+                    "the areas under the curve of \"" + label + "\" are not known exactly, because large"
+                            + " evaluations were added up; use the scores of the parts, or call Evaluation.withApproximateAreas");
+        }
         List<Point> points = points();
         return IntStream.range(1, points.size())
                 .mapToDouble(i -> step.applyAsDouble(points.get(i - 1), points.get(i)))

@@ -1,6 +1,7 @@
 package io.akkord.learn.evaluate;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
@@ -98,7 +99,12 @@ public record Evaluation(
 
         // The names of a vocabulary may exceed what a task returns, so a worker takes them from the dataset.
         Task<Judge> judge = test.isSparse() ? Task.call(Judge::of, test) : Task.literal(Judge.of(test));
-        return scoring.evaluate(judge, model, partitions).checkpointed();
+        ExactAreas areas = ExactAreas.of(test);
+        // A workflow whose history has an evaluation in one pass goes on with it.
+        return (areas.isNeeded() && Recorded.mayAdd("exact areas under curves")
+                        ? scoring.evaluate(judge, model, partitions, areas)
+                        : scoring.evaluate(judge, model, partitions))
+                .checkpointed();
     }
 
     /**
@@ -130,6 +136,22 @@ public record Evaluation(
                 .toList();
         return new Evaluation(
                 target, count + other.count, confusion.plus(other.confusion), both, residuals.plus(other.residuals));
+    }
+
+    /**
+     * Returns a copy that estimates the ROC AUC and the average precision from the points of its curves. This is needed only
+     * for a {@linkplain #plus sum} of evaluations of which one has more than 1,048,576 rows times classes.
+     */
+    public Evaluation withApproximateAreas() {
+        return withCurves(curves.stream().map(Curve::allowingEstimates).toList());
+    }
+
+    Evaluation withCurves(List<Curve> others) {
+        return new Evaluation(target, count, confusion, others, residuals, scores);
+    }
+
+    boolean hasAreas() {
+        return !curves.isEmpty() && curves.stream().allMatch(Curve::hasAreas);
     }
 
     /**
@@ -282,7 +304,7 @@ public record Evaluation(
     }
 
     private static List<Curve> defined(List<Curve> some) {
-        return some.stream().filter(curve -> !Double.isNaN(curve.rocAuc())).toList();
+        return some.stream().filter(Curve::isDefined).toList();
     }
 
     private ConfusionMatrix classes(Metric metric) {
@@ -308,6 +330,7 @@ public record Evaluation(
     public List<Metric> metrics() {
         return Stream.of(Metric.values())
                 .filter(metric -> metric.fits(target) && !(metric.needsProbabilities() && curves.isEmpty()))
+                .filter(metric -> metric != Metric.ROC_AUC || hasAreas())
                 .toList();
     }
 

@@ -3,11 +3,10 @@ package io.akkord.learn.evaluate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Accumulates the weights of positive and negative rows by predicted probability in bounded memory.
+ * Accumulates the weights of positive and negative rows by predicted probability.
  *
  * <p>Each distinct probability has its own bin until the bin limit is reached. Beyond the limit, all probabilities lose
  * as few low-order bits as necessary. The bins therefore do not depend on partitioning, and are finest near 0 and 1.
@@ -19,17 +18,53 @@ import java.util.stream.LongStream;
  * @param negative the weight of the negative rows in each bin
  */
 public record Histogram(int mostBins, int dropped, long[] keys, double[] positive, double[] negative) {
+    static final int UNLIMITED = Integer.MAX_VALUE;
+
     private static final long HALF = Double.doubleToLongBits(0.5);
 
     static Histogram of(int mostBins, double[] probabilities, double[] positive, double[] negative) {
-        long[] keys = DoubleStream.of(probabilities).mapToLong(Histogram::key).toArray();
-        return binned(mostBins, List.of(new Histogram(mostBins, 0, keys, positive, negative)));
+        return exact(DoubleStream.of(probabilities).mapToLong(Histogram::key).toArray(), positive, negative)
+                .limited(mostBins);
     }
 
-    private static long key(double probability) {
+    /** Returns the sum of many exact histograms. */
+    static Histogram joined(List<Histogram> parts) {
+        return exact(
+                parts.stream().flatMapToLong(part -> LongStream.of(part.keys)).toArray(),
+                parts.stream()
+                        .flatMapToDouble(part -> DoubleStream.of(part.positive))
+                        .toArray(),
+                parts.stream()
+                        .flatMapToDouble(part -> DoubleStream.of(part.negative))
+                        .toArray());
+    }
+
+    /** @param keys may be in any order, and repeat */
+    private static Histogram exact(long[] keys, double[] positive, double[] negative) {
+        long[] sorted = keys.clone();
+        Arrays.sort(sorted);
+        Bins bins = new Bins(sorted.length);
+        for (long key : sorted) {
+            bins.add(key, 0, 0);
+        }
+        Histogram sum = bins.toHistogram(UNLIMITED, 0);
+        for (int i = 0; i < keys.length; i++) {
+            int bin = Arrays.binarySearch(sum.keys, keys[i]);
+            sum.positive[bin] += positive[i];
+            sum.negative[bin] += negative[i];
+        }
+        return sum;
+    }
+
+    static long key(double probability) {
         return probability <= 0.5
                 ? Double.doubleToLongBits(Math.max(0, probability))
                 : 2 * HALF - Double.doubleToLongBits(Math.max(0, 1 - probability));
+    }
+
+    /** Returns the bin of an exact key that has been counted here. */
+    int binOf(long key) {
+        return Arrays.binarySearch(keys, key >>> dropped);
     }
 
     /** Returns the least probability that falls into a bin. */
@@ -40,36 +75,77 @@ public record Histogram(int mostBins, int dropped, long[] keys, double[] positiv
     }
 
     Histogram plus(Histogram other) {
-        return binned(mostBins, List.of(this, other));
-    }
-
-    /** @param parts their keys may be in any order, and repeat */
-    private static Histogram binned(int mostBins, List<Histogram> parts) {
-        int dropped = parts.stream().mapToInt(Histogram::dropped).max().orElseThrow();
-        long[] keys = parts.stream()
-                .flatMapToLong(part -> LongStream.of(part.keys).map(key -> key << part.dropped))
-                .sorted()
-                .toArray();
-        while (distinct(keys, dropped).count() > mostBins) {
-            dropped++;
+        int bits = Math.max(dropped, other.dropped);
+        Bins sum = new Bins(keys.length + other.keys.length);
+        int own = 0;
+        int others = 0;
+        while (own < keys.length || others < other.keys.length) {
+            if (others == other.keys.length || (own < keys.length && keyAt(own, bits) <= other.keyAt(others, bits))) {
+                addTo(sum, own++, bits);
+            } else {
+                other.addTo(sum, others++, bits);
+            }
         }
-        long[] bins = distinct(keys, dropped).toArray();
-        Histogram sum = new Histogram(mostBins, dropped, bins, new double[bins.length], new double[bins.length]);
-        parts.forEach(sum::add);
-        return sum;
+        return sum.toHistogram(UNLIMITED, bits).limited(Math.min(mostBins, other.mostBins));
     }
 
-    private static LongStream distinct(long[] sorted, int dropped) {
-        return IntStream.range(0, sorted.length)
-                .filter(i -> i == 0 || sorted[i] >>> dropped != sorted[i - 1] >>> dropped)
-                .mapToLong(i -> sorted[i] >>> dropped);
+    /** Two neighbors fall into one bin once they have lost the highest bit in which they differ. */
+    private Histogram limited(int most) {
+        if (keys.length <= most) {
+            return new Histogram(most, dropped, keys, positive, negative);
+        }
+        int[] neighbors = new int[Long.SIZE];
+        for (int bin = 1; bin < keys.length; bin++) {
+            neighbors[Long.SIZE - 1 - Long.numberOfLeadingZeros(keys[bin] ^ keys[bin - 1])]++;
+        }
+        int count = keys.length;
+        int bits = dropped;
+        while (count > most) {
+            count -= neighbors[bits++ - dropped];
+        }
+        Bins fewer = new Bins(count);
+        for (int bin = 0; bin < keys.length; bin++) {
+            addTo(fewer, bin, bits);
+        }
+        return fewer.toHistogram(most, bits);
     }
 
-    private void add(Histogram part) {
-        for (int i = 0; i < part.keys.length; i++) {
-            int bin = Arrays.binarySearch(keys, part.keys[i] >>> (dropped - part.dropped));
-            positive[bin] += part.positive[i];
-            negative[bin] += part.negative[i];
+    private long keyAt(int bin, int bits) {
+        return keys[bin] >>> (bits - dropped);
+    }
+
+    private void addTo(Bins bins, int bin, int bits) {
+        bins.add(keyAt(bin, bits), positive[bin], negative[bin]);
+    }
+
+    /** Collects ascending keys, and joins equal ones. */
+    private static final class Bins {
+        private final long[] keys;
+        private final double[] positive;
+        private final double[] negative;
+        private int count;
+
+        Bins(int most) {
+            keys = new long[most];
+            positive = new double[most];
+            negative = new double[most];
+        }
+
+        void add(long key, double positives, double negatives) {
+            if (count == 0 || keys[count - 1] != key) {
+                keys[count++] = key;
+            }
+            positive[count - 1] += positives;
+            negative[count - 1] += negatives;
+        }
+
+        Histogram toHistogram(int mostBins, int dropped) {
+            return new Histogram(
+                    mostBins,
+                    dropped,
+                    Arrays.copyOf(keys, count),
+                    Arrays.copyOf(positive, count),
+                    Arrays.copyOf(negative, count));
         }
     }
 }

@@ -8,7 +8,6 @@ import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
-import io.akkord.learn.data.internal.DataAccess;
 import io.akkord.learn.internal.convert.FeatureMatch;
 import io.akkord.learn.internal.convert.LabelMatch;
 import io.akkord.learn.internal.convert.ModelParts;
@@ -28,24 +27,53 @@ import java.util.stream.Stream;
  *
  * @param refusesUnknown whether the model's rule for unknown categories holds. In a fold, a rare one is unknown by chance.
  * @param refusesPositions whether named columns are refused for a model that cannot check their order
+ * @param refusesEstimates whether the curves refuse an area that they do not know exactly
+ * @param keepsAll whether the curves keep all probabilities, however many there are
  */
 @WorkerCallable
-record Judge(Layout layout, Target target, boolean refusesUnknown, boolean refusesPositions) {
+record Judge(
+        Layout layout,
+        Target target,
+        boolean refusesUnknown,
+        boolean refusesPositions,
+        boolean refusesEstimates,
+        boolean keepsAll) {
     public static Judge of(Dataset test) {
         if (test.target().kind() == Target.Kind.NONE) {
             throw new LearnException("an evaluation needs labels, but the data has none; create the dataset with"
                     + " classes(...) or number(...)");
         }
         ConfusionMatrix.requireRoom(test.target().classes());
-        return new Judge(test.layout(), test.target(), !DataAccess.INSTANCE.isPart(test), true);
+        return new Judge(
+                test.layout(),
+                test.target(),
+                !test.isSplit(),
+                true,
+                true,
+                !ExactAreas.of(test).isNeeded());
+    }
+
+    /** For workers: the judge of stored graphs. */
+    public static Judge ofAny(Dataset test) {
+        Judge strict = of(test);
+        return new Judge(strict.layout, strict.target, false, false, false, false);
+    }
+
+    /** Returns a judge whose curves have as many points as a score needs that is computed in one pass. */
+    Judge forOnly(Scorer scorer) {
+        boolean isArea = scorer == Metric.ROC_AUC
+                || scorer instanceof MacroAveragePrecision
+                || (scorer instanceof ClassScorer one && one.measure() == ClassScorer.Measure.AVERAGE_PRECISION);
+        return new Judge(layout, target, refusesUnknown, refusesPositions, refusesEstimates, isArea);
     }
 
     /** For workers. */
     public Evaluation evaluate(Model model, Examples examples) {
-        return compare(predict(model, examples));
+        return compare(outcomeOf(model, examples));
     }
 
-    Outcome predict(Model model, Examples examples) {
+    /** For workers. */
+    public Outcome outcomeOf(Model model, Examples examples) {
         FeatureMatch match = match(model);
         try (ModelFunction function = function(model)) {
             return predict(match, function, examples);
@@ -117,7 +145,7 @@ record Judge(Layout layout, Target target, boolean refusesUnknown, boolean refus
         }
         List<String> classes = truth.classes();
         List<Curve> curves = IntStream.range(0, said.hasProbabilities() ? classes.size() : 0)
-                .mapToObj(label -> Curve.of(label, probabilities(said, label), truth))
+                .mapToObj(label -> Curve.of(label, outcome, keepsAll, refusesEstimates))
                 .toList();
         return new Evaluation(
                 new Target(target.kind(), target.name(), classes),
@@ -125,14 +153,6 @@ record Judge(Layout layout, Target target, boolean refusesUnknown, boolean refus
                 ConfusionMatrix.of(said.values(), truth),
                 curves,
                 Residuals.NONE);
-    }
-
-    /** A class that the model does not know has none. */
-    private static double[] probabilities(Predictions said, int label) {
-        int known = said.target().classes().size();
-        return IntStream.range(0, said.count())
-                .mapToDouble(row -> label < known ? said.probabilities()[row * known + label] : 0)
-                .toArray();
     }
 
     private static void requireFinite(double[] predicted) {

@@ -72,7 +72,7 @@ public record PermutationImportance(@Nullable Metric metric, int repeats, long s
      * irrelevant feature has a value near 0.
      */
     public Task<Map<String, Double>> of(Task<Model> model, Dataset test) {
-        Task<Judge> judge = Task.literal(Judge.of(test));
+        Task<Judge> judge = Task.literal(Judge.of(test).forOnly(used()));
         if (scorer.isEmpty()) {
             used().requireFit(test.target());
         }

@@ -49,8 +49,7 @@ final class Report {
         List<String> shown = all.subList(0, Math.min(MOST_CLASSES, all.size()));
         int width = shown.stream().mapToInt(String::length).reduce("class".length(), Math::max);
         List<ClassScorer.Measure> measures = Stream.of(ClassScorer.Measure.values())
-                .filter(each -> each != ClassScorer.Measure.AVERAGE_PRECISION
-                        || !evaluation.curves().isEmpty())
+                .filter(each -> each != ClassScorer.Measure.AVERAGE_PRECISION || evaluation.hasAreas())
                 .toList();
         StringBuilder lines = new StringBuilder(
                 String.format(Locale.ROOT, "%n%n%s  %9s", "class" + " ".repeat(width - "class".length()), "support"));

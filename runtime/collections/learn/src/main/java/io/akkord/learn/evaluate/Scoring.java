@@ -65,11 +65,25 @@ record Scoring(List<RowScorer> scorers) {
         return Task.combine(Scoring::finish, self, Task.reduce(parts, Evaluation.FAN_IN, Tally::plus));
     }
 
-    public Tally predict(Judge judge, Model model, Examples examples) {
-        return tally(judge, judge.predict(model, examples));
+    /** Keeps the predictions for a second pass, which finds the exact areas under the curves. */
+    Task<Evaluation> evaluate(Task<Judge> judge, Task<Model> model, List<Task<Examples>> partitions, ExactAreas areas) {
+        Task<Scoring> self = Task.literal(this);
+        List<Task<Outcome>> outcomes = partitions.stream()
+                .map(examples -> Task.combine(Judge::outcomeOf, judge, model, examples))
+                .toList();
+        List<Task<Tally>> parts = outcomes.stream()
+                .map(outcome -> Task.combine(Scoring::tally, self, judge, outcome))
+                .toList();
+        Task<Tally> all = Task.reduce(parts, Evaluation.FAN_IN, Tally::plus);
+        return areas.addTo(
+                scorers.isEmpty() ? all.map(Tally::evaluation) : Task.combine(Scoring::finish, self, all), outcomes);
     }
 
-    Tally tally(Judge judge, Outcome outcome) {
+    public Tally predict(Judge judge, Model model, Examples examples) {
+        return tally(judge, judge.outcomeOf(model, examples));
+    }
+
+    public Tally tally(Judge judge, Outcome outcome) {
         double[] sums = scorers.stream()
                 .mapToDouble(scorer -> scorer instanceof MeanLoss mean ? sum(mean, outcome) : 0)
                 .toArray();

@@ -32,6 +32,8 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EvaluationTest {
     private final Session session = new InlineSession();
@@ -147,6 +149,46 @@ class EvaluationTest {
                 .hasSizeBetween(250, 500)
                 .isEqualTo(merged.histogram().keys());
         assertThat(merged.rocAuc()).isCloseTo(coarse.rocAuc(), within(1e-12)).isCloseTo(exact.rocAuc(), within(1e-3));
+    }
+
+    /** The first case fits into one evaluation, and the others take a second pass. */
+    @ParameterizedTest
+    @CsvSource({"70000, 2", "540000, 2", "11000, 100"})
+    void theAreasAreExactForAnyNumberOfProbabilities(int rows, int classes) {
+        Examples examples = guesses(
+                rows,
+                IntStream.range(100, 100 + classes).mapToObj(Integer::toString).toList(),
+                1000);
+        Evaluation evaluation = evaluate(examples, 3);
+
+        for (int label : List.of(0, classes - 1)) {
+            double[] positive = new double[rows];
+            double[] negative = new double[rows];
+            double[] probabilities = new double[rows];
+            for (int row = 0; row < rows; row++) {
+                (examples.labels()[row] == label ? positive : negative)[row] = examples.weight(row);
+                probabilities[row] = examples.rows().at(row, label);
+            }
+            Curve whole = new Curve("", 0, Histogram.of(Histogram.UNLIMITED, probabilities, positive, negative));
+            Curve curve = evaluation.curves().get(label);
+            assertThat(curve.rocAuc()).isCloseTo(whole.rocAuc(), within(1e-12));
+            assertThat(curve.averagePrecision()).isCloseTo(whole.averagePrecision(), within(1e-12));
+        }
+    }
+
+    @Test
+    void aSumOfLargeEvaluationsEstimatesItsAreasOnlyOnRequest() {
+        Evaluation one = evaluate(
+                guesses(
+                        11_000,
+                        IntStream.range(100, 200).mapToObj(Integer::toString).toList(),
+                        1000),
+                2);
+        Evaluation both = one.plus(one);
+
+        assertThatThrownBy(both::rocAuc).hasMessageContaining("withApproximateAreas");
+        assertThat(both.toString()).contains("accuracy").doesNotContain("ROC AUC");
+        assertThat(both.withApproximateAreas().rocAuc()).isCloseTo(one.rocAuc(), within(1e-3));
     }
 
     private static Curve curve(Examples examples, int bins, int parts) {

@@ -37,7 +37,7 @@ public interface DataAccess {
 
     Optional<SplitKey> splitKey(Dataset dataset);
 
-    boolean isPart(Dataset dataset);
+    Dataset asSide(Dataset dataset);
 
     void markAsAboutOneRow(LearnException refusal);
 

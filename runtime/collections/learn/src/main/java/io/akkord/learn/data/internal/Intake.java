@@ -115,7 +115,8 @@ public final class Intake {
                 filled.getFirst().isWeighted(),
                 splitKey,
                 unlearnable,
-                mergedColumns);
+                mergedColumns,
+                false);
     }
 
     private static Dataset segmented(Dataset data, List<Stored> all) {

@@ -144,7 +144,7 @@ public record SplitKey(String column, boolean isTime, double gap) {
     }
 
     private static Dataset only(Dataset data, IntPredicate segments) {
-        return DataAccess.INSTANCE.withPartitions(
-                data, data.partitions().stream().map(each -> each.only(segments)), data.isWeighted());
+        return DataAccess.INSTANCE.asSide(DataAccess.INSTANCE.withPartitions(
+                data, data.partitions().stream().map(each -> each.only(segments)), data.isWeighted()));
     }
 }

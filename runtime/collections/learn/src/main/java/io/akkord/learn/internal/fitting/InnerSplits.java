@@ -82,6 +82,7 @@ public final class InnerSplits {
                 data.isWeighted(),
                 Optional.empty(),
                 data.unlearnable(),
-                data.mergedColumns());
+                data.mergedColumns(),
+                data.isSplit());
     }
 }
