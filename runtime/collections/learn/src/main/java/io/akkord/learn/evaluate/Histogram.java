@@ -40,20 +40,14 @@ public record Histogram(int mostBins, int dropped, long[] keys, double[] positiv
     }
 
     /** @param keys may be in any order, and repeat */
-    private static Histogram exact(long[] keys, double[] positive, double[] negative) {
-        long[] sorted = keys.clone();
-        Arrays.sort(sorted);
-        Bins bins = new Bins(sorted.length);
-        for (long key : sorted) {
-            bins.add(key, 0, 0);
-        }
-        Histogram sum = bins.toHistogram(UNLIMITED, 0);
+private static Histogram exact(long[] keys, double[] positive, double[] negative) {
+        SortedKeys sorted = SortedKeys.of(keys);
+        Bins bins = new Bins(keys.length);
         for (int i = 0; i < keys.length; i++) {
-            int bin = Arrays.binarySearch(sum.keys, keys[i]);
-            sum.positive[bin] += positive[i];
-            sum.negative[bin] += negative[i];
+            int row = sorted.rows()[i];
+            bins.add(sorted.keys()[i], positive[row], negative[row]);
         }
-        return sum;
+        return bins.toHistogram(UNLIMITED, 0);
     }
 
     static long key(double probability) {
