@@ -40,7 +40,7 @@ public record Histogram(int mostBins, int dropped, long[] keys, double[] positiv
     }
 
     /** @param keys may be in any order, and repeat */
-private static Histogram exact(long[] keys, double[] positive, double[] negative) {
+    private static Histogram exact(long[] keys, double[] positive, double[] negative) {
         SortedKeys sorted = SortedKeys.of(keys);
         Bins bins = new Bins(keys.length);
         for (int i = 0; i < keys.length; i++) {

@@ -10,7 +10,8 @@ record SortedKeys(long[] keys, int[] rows) {
     /** A radix sort from the lowest digit, because the JDK cannot sort one array by another without boxing. */
     static SortedKeys of(long[] keys) {
         int bits = Math.clamp(Integer.SIZE - Integer.numberOfLeadingZeros(keys.length) - 2, 4, MOST_DIGIT_BITS);
-        SortedKeys from = new SortedKeys(keys.clone(), IntStream.range(0, keys.length).toArray());
+        SortedKeys from =
+                new SortedKeys(keys.clone(), IntStream.range(0, keys.length).toArray());
         SortedKeys to = new SortedKeys(new long[keys.length], new int[keys.length]);
         int[] places = new int[1 << bits];
         for (int shift = 0; shift < Long.SIZE - 1; shift += bits) {

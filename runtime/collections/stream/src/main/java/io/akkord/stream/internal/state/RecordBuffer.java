@@ -113,9 +113,9 @@ final class RecordBuffer {
     /** @param first what {@link #peek} has returned */
     void remove(Map.Entry<byte[], byte[]> first) {
         Run run = begun.peek();
-        if (run != null && run.first.getKey() == first.getKey()) {
+        if (run != null && ORDER.compare(run.first, first) == 0) {
             begun.remove();
-        } else if (next != null && next.first.getKey() == first.getKey()) {
+        } else if (next != null && ORDER.compare(next.first, first) == 0) {
             run = next;
             transaction.delete(keyOfRun(first));
             findNext();
