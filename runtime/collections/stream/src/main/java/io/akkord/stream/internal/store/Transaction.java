@@ -1,28 +1,24 @@
 package io.akkord.stream.internal.store;
 
 import io.akkord.api.internal.bytes.PackedWriter;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The changes of one batch, on top of a store that stays as it is until they are committed. */
 public final class Transaction implements AutoCloseable {
     private final SortedStore store;
     private final NavigableMap<byte[], byte[]> written = SortedStore.newMap();
-
-    /** Timers are deleted in their order, which makes this cheap to sort. */
-    private final Set<ByteBuffer> deleted = new LinkedHashSet<>();
-
+    private final Set<byte[]> deleted = new TreeSet<>(Arrays::compareUnsigned);
     private final List<SortedStore.Cursor> cursors = new ArrayList<>();
     private @Nullable Deque<Runnable> undo;
 
@@ -32,7 +28,7 @@ public final class Transaction implements AutoCloseable {
 
     public byte @Nullable [] get(byte[] key) {
         byte[] value = written.get(key);
-        return value != null || isDeleted(key) ? value : store.get(key);
+        return value != null || deleted.contains(key) ? value : store.get(key);
     }
 
     /** @param value must not be empty */
@@ -42,13 +38,9 @@ public final class Transaction implements AutoCloseable {
 
     public void delete(byte[] key) {
         remember(key, written.remove(key));
-        if (deleted.add(ByteBuffer.wrap(key)) && undo != null) {
-            undo.push(() -> deleted.remove(ByteBuffer.wrap(key)));
+        if (deleted.add(key) && undo != null) {
+            undo.push(() -> deleted.remove(key));
         }
-    }
-
-    private boolean isDeleted(byte[] key) {
-        return !deleted.isEmpty() && deleted.contains(ByteBuffer.wrap(key));
     }
 
     private void remember(byte[] key, byte @Nullable [] before) {
@@ -79,7 +71,7 @@ public final class Transaction implements AutoCloseable {
         NavigableMap<byte[], byte[]> found = new TreeMap<>(written.subMap(from, to));
         try (SortedStore.Cursor cursor = store.scan(from, to)) {
             for (Map.Entry<byte[], byte[]> entry = cursor.next(); entry != null; entry = cursor.next()) {
-                if (!isDeleted(entry.getKey())) {
+                if (!deleted.contains(entry.getKey())) {
                     found.putIfAbsent(entry.getKey(), entry.getValue());
                 }
             }
@@ -111,7 +103,7 @@ public final class Transaction implements AutoCloseable {
 
         /** The smallest entry, or null if there is none. It must not be asked for while a roll-back is possible. */
         public Map.@Nullable Entry<byte[], byte[]> peek() {
-            while (stored != null && isDeleted(stored.getKey())) {
+            while (stored != null && deleted.contains(stored.getKey())) {
                 stored = cursor.next();
             }
             Map.Entry<byte[], byte[]> fresh = written.ceilingEntry(start);
@@ -125,10 +117,7 @@ public final class Transaction implements AutoCloseable {
     /** The change log, as {@link SortedStore#apply} takes it. */
     public byte[] changes() {
         PackedWriter out = new PackedWriter();
-        deleted.stream()
-                .map(ByteBuffer::array)
-                .sorted(Arrays::compareUnsigned)
-                .forEachOrdered(key -> out.sized(key).signed(0));
+        deleted.forEach(key -> out.sized(key).signed(0));
         written.forEach((key, value) -> out.sized(key).sized(value));
         return out.toBytes();
     }
