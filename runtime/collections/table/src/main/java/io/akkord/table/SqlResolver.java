@@ -1,11 +1,11 @@
 package io.akkord.table;
 
-import io.akkord.table.internal.query.Chance;
-import io.akkord.api.internal.Recorded;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Recorded;
 import io.akkord.table.internal.engine.Binding;
 import io.akkord.table.internal.engine.Sql;
 import io.akkord.table.internal.function.MacroBinding;
+import io.akkord.table.internal.query.Chance;
 import io.akkord.table.internal.query.ColumnUse;
 import io.akkord.table.internal.query.Notices;
 import io.akkord.table.internal.query.Relation;
@@ -56,20 +56,26 @@ record SqlResolver(Runner runner) {
             return query;
         }
         List<String> texts = valuesOf(pivot, query, inputs);
-// Random values that decide the columns would make the main query lose rows.
-if (!Chance.in(pivot.valuesQuery()).isEmpty() && Recorded.patched("the second draw of a pivot's values") && !valuesOf(pivot, query, inputs).equals(texts)) {
-throw new TableException("the values of " + pivot.column() + " that PIVOT finds depend on chance; list them with ON " + pivot.column() + " IN (...), or store the random rows first");
-}
-DynamicPivot.Values values = new DynamicPivot.Values(texts, runner.context().zone().normalized());
+        // Random values that decide the columns would make the main query lose rows.
+        if (!Chance.in(pivot.valuesQuery()).isEmpty()
+                && Recorded.patched("the second draw of a pivot's values")
+                && !valuesOf(pivot, query, inputs).equals(texts)) {
+            throw new TableException(
+                    "the values of " + pivot.column() + " that PIVOT finds depend on chance; list them with ON "
+                            + pivot.column() + " IN (...), or store the random rows first");
+        }
+        DynamicPivot.Values values =
+                new DynamicPivot.Values(texts, runner.context().zone().normalized());
         return withPivotValues(new BoundSql(pivot.withValues(values), plus(query.bindings(), values)), inputs);
     }
 
     private List<String> valuesOf(DynamicPivot pivot, BoundSql query, Map<String, Relation> inputs) {
-Table found = new SqlResolver(runner.forStatement().telling(Notices.to(_ -> {}))).withFiles(pivot.valuesQuery(), new BoundSql(pivot.valuesQuery(), query.bindings()), inputs, List.of());
-return found.toList(String.class).stream().distinct().toList();
-}
+        Table found = new SqlResolver(runner.forStatement().telling(Notices.to(_ -> {})))
+                .withFiles(pivot.valuesQuery(), new BoundSql(pivot.valuesQuery(), query.bindings()), inputs, List.of());
+        return found.toList(String.class).stream().distinct().toList();
+    }
 
-/** A virtual column is added only when the query fails without it, because a file or another table may have such a column. */
+    /** A virtual column is added only when the query fails without it, because a file or another table may have such a column. */
     private Table withFiles(String text, BoundSql query, Map<String, Relation> named, List<String> virtual) {
         FileReferences files = parse(text, query.sql(), named, virtual);
         runner.labels().parsed(text, files.sql());

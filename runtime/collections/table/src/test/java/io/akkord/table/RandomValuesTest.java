@@ -39,23 +39,37 @@ class RandomValuesTest extends WithTables {
                 .isEqualTo(ids);
     }
 
-    @Test void aSampleOfMovedRowsIsTheSameInEachQueryAndConversion() {
-Table more = divided.sql("select range as id, repeat('x', 300) as filler from range(200)");
-for (Table moved : List.of(notes.join(more, "id"), notes.orderBy(Exprs.desc("id")), notes.distinct())) {
-Table sample = moved.sample(0.3, 7);
-List<Long> ids = sample.select("id").toList(Long.class);
+    @Test
+    void aSampleOfMovedRowsIsTheSameInEachQueryAndConversion() {
+        Table more = divided.sql("select range as id, repeat('x', 300) as filler from range(200)");
+        for (Table moved : List.of(notes.join(more, "id"), notes.orderBy(Exprs.desc("id")), notes.distinct())) {
+            Table sample = moved.sample(0.3, 7);
+            List<Long> ids = sample.select("id").toList(Long.class);
 
-assertThat(ids).hasSizeBetween(30, 90);
-assertThat(sample.select("id", "text").toList(Note.class)).map(Note::id).isEqualTo(ids);
-assertThat(sample.select("id", "text").toBag(Note.class).toList()).map(Note::id).isEqualTo(ids);
-} }
+            assertThat(ids).hasSizeBetween(30, 90);
+            assertThat(sample.select("id", "text").toList(Note.class))
+                    .map(Note::id)
+                    .isEqualTo(ids);
+            assertThat(sample.select("id", "text").toBag(Note.class).toList())
+                    .map(Note::id)
+                    .isEqualTo(ids);
+        }
+    }
 
-@Test void aPivotIsRefusedIfChanceDecidesItsColumns() {
-assertRefused(() -> divided.sql("pivot (from {0} using sample 20 rows) on id using count(*)", notes), "depend on chance");
-assertThat(divided.sql("pivot (select id % 2 as odd, random() as r from {0}) on odd using count(r)", notes).rows().getFirst().values()).containsExactly(100L, 100L);
-}
+    @Test
+    void aPivotIsRefusedIfChanceDecidesItsColumns() {
+        assertRefused(
+                () -> divided.sql("pivot (from {0} using sample 20 rows) on id using count(*)", notes),
+                "depend on chance");
+        assertThat(divided.sql("pivot (select id % 2 as odd, random() as r from {0}) on odd using count(r)", notes)
+                        .rows()
+                        .getFirst()
+                        .values())
+                .containsExactly(100L, 100L);
+    }
 
-@Test void anotherTableTakesAnotherSample() {
+    @Test
+    void anotherTableTakesAnotherSample() {
         String sql = "select id from {0} using sample 40 rows";
 
         assertThat(divided.sql(sql, notes).rows())
