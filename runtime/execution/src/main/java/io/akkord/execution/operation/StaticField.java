@@ -164,7 +164,7 @@ final class StaticField {
 
     private long hash(@Nullable Object value) {
         Object plain = switch (value) {
-            case Path _, File _ -> value.toString();
+            case Path _, File _ -> String.valueOf(value);
             case Contents contents when contents.size() == 0 -> null;
             case Contents contents ->
                 Arrays.asList(
