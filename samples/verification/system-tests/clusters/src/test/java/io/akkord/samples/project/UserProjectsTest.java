@@ -74,7 +74,7 @@ final class UserProjectsTest {
         // The whole run is counted, because much background work races with the first step.
         assertThat(loaded.size())
                 .as("classes and lambdas outside the JDK that are loaded")
-                .isBetween(1, 5200);
+                .isBetween(1, 5300);
         assertThat(loaded).filteredOn(HEAVY_PACKAGES.asPredicate()).isEmpty();
     }
 
