@@ -97,14 +97,15 @@ final class Subtypes {
                 .forEach(parent -> direct.computeIfAbsent(nameOf(parent), _ -> new ArrayList<>())
                         .add(name));
         for (PoolEntry entry : type.constantPool()) {
-            if (entry instanceof InvokeDynamicEntry site) {
-                creators.computeIfAbsent(site.typeSymbol().returnType().descriptorString(), _ -> new TreeSet<>())
-                        .add(name);
-            } else if (entry instanceof FieldRefEntry field
-                    && field.type().length() > 1
-                    && !field.owner().equals(type.thisClass())) {
-                users.computeIfAbsent(nameOf(field.owner()) + "." + field.name(), _ -> new ArrayList<>())
-                        .add(name);
+            switch (entry) {
+                case InvokeDynamicEntry site ->
+                    creators.computeIfAbsent(site.typeSymbol().returnType().descriptorString(), _ -> new TreeSet<>())
+                            .add(name);
+                case FieldRefEntry field
+                when field.type().length() > 1 && !field.owner().equals(type.thisClass()) ->
+                    users.computeIfAbsent(nameOf(field.owner()) + "." + field.name(), _ -> new ArrayList<>())
+                            .add(name);
+                default -> {}
             }
         }
     }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 record ExactAreas(int sorters) {
 
     /** So many probabilities of all classes fit into one evaluation, or into one sorter. */
-    private static final int MOST_PROBABILITIES = 1 << 20;
+    private static final int MAX_PROBABILITIES = 1 << 20;
 
     /** The exact probabilities of one class in some of its bins. */
     public record Piece(int label, Histogram histogram) {}
@@ -47,7 +47,7 @@ record ExactAreas(int sorters) {
 
     static ExactAreas of(Dataset test) {
         long probabilities = test.count() * test.target().classes().size();
-        return new ExactAreas(Math.clamp(Math.ceilDiv(probabilities, MOST_PROBABILITIES), 1, Integer.MAX_VALUE));
+        return new ExactAreas(Math.clamp(Math.ceilDiv(probabilities, MAX_PROBABILITIES), 1, Integer.MAX_VALUE));
     }
 
     /** Otherwise, the curves can keep all probabilities. */

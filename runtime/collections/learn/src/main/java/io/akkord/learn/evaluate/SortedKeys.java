@@ -5,11 +5,11 @@ import java.util.stream.IntStream;
 
 /** Keys of 0 or more in ascending order, with the places that they had. Equal keys keep their order. */
 record SortedKeys(long[] keys, int[] rows) {
-    private static final int MOST_DIGIT_BITS = 11;
+    private static final int MAX_DIGIT_BITS = 11;
 
     /** A radix sort from the lowest digit, because the JDK cannot sort one array by another without boxing. */
     static SortedKeys of(long[] keys) {
-        int bits = Math.clamp(Integer.SIZE - Integer.numberOfLeadingZeros(keys.length) - 2, 4, MOST_DIGIT_BITS);
+        int bits = Math.clamp(Integer.SIZE - Integer.numberOfLeadingZeros(keys.length) - 2, 4, MAX_DIGIT_BITS);
         SortedKeys from =
                 new SortedKeys(keys.clone(), IntStream.range(0, keys.length).toArray());
         SortedKeys to = new SortedKeys(new long[keys.length], new int[keys.length]);

@@ -16,7 +16,7 @@ import java.util.Optional;
 public record ZarrShape(DType type, long[] shape, int[] part, Optional<String> version, Optional<Packing> packing) {
 
     /** A program may want a small part of a huge array, and should not wait for a listing of all of it. */
-    private static final int MOST_LISTED_CHUNKS = 20_000;
+    private static final int MAX_LISTED_CHUNKS = 20_000;
 
     /** Reads a directory's metadata, and its attributes unless the stored numbers are wanted as they are. */
     public static ZarrShape of(ArrayFile directory, boolean isRaw) {
@@ -40,7 +40,7 @@ public record ZarrShape(DType type, long[] shape, int[] part, Optional<String> v
 
     /** Other programs write chunks in place, and leave the metadata as it is. */
     private static String versionOfChunks(ArrayFile directory, ZarrArray array) throws IOException {
-        if (Zarr.chunkCount(array) > MOST_LISTED_CHUNKS
+        if (Zarr.chunkCount(array) > MAX_LISTED_CHUNKS
                 || Location.of(directory.located()).isWeb()) {
             return "";
         }

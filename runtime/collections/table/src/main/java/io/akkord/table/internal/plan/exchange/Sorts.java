@@ -5,7 +5,7 @@ import java.util.List;
 /** Orders and limits. The order of a table is that of its partitions, and within each that of its rows. */
 public final class Sorts {
     /** The former partitions can serve as ranges until they have grown so many times. */
-    private static final int MOST_GROWTH = 4;
+    private static final int MAX_GROWTH = 4;
 
     private final Stages stages;
     private final boolean isStable;
@@ -27,11 +27,11 @@ public final class Sorts {
      * need not be stored to be read twice. Rows without a position come last.
      */
     Fragment sortBack(Fragment input, List<SortKey> order, int origins) {
-        Fragment rows = stages.fitsOneTask(input.mostBytes() / origins / MOST_GROWTH)
+        Fragment rows = stages.fitsOneTask(input.mostBytes() / origins / MAX_GROWTH)
                 ? Ranges.measuredIfFew(stages, input)
                 : stages.measured(input);
         int readers = Math.min(origins, Ranges.count(stages, rows));
-        if (readers == 1 || !stages.fitsOneTask(rows.bytes() / readers / MOST_GROWTH)) {
+        if (readers == 1 || !stages.fitsOneTask(rows.bytes() / readers / MAX_GROWTH)) {
             return sort(rows, order);
         }
         String reader = "least((%s >> %s) * %s // %s, %s)"
