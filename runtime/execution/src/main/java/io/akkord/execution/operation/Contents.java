@@ -47,15 +47,19 @@ record Contents(int size, boolean isOrdered, List<@Nullable Object> values) {
 
     /** Whether a class of the program only holds settings, unlike a pool or a client. */
     static boolean isBean(Class<?> type) {
-        return type.getClassLoader() != null
-                && fieldsOf(type).anyMatch(field -> !Modifier.isFinal(field.getModifiers()))
-                && fieldsOf(type)
-                        .map(Field::getType)
-                        .allMatch(held -> held.isPrimitive()
-                                || held == Path.class
-                                || held == File.class
-                                || Immutability.isScalar(held)
-                                || isContainer(held));
+        try {
+            return type.getClassLoader() != null
+                    && fieldsOf(type).anyMatch(field -> !Modifier.isFinal(field.getModifiers()))
+                    && fieldsOf(type)
+                            .map(Field::getType)
+                            .allMatch(held -> held.isPrimitive()
+                                    || held == Path.class
+                                    || held == File.class
+                                    || Immutability.isScalar(held)
+                                    || isContainer(held));
+        } catch (NoClassDefFoundError optionalDependency) {
+            return false;
+        }
     }
 
     private static Stream<Field> fieldsOf(Class<?> type) {

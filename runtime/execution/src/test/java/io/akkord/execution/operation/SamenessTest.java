@@ -16,6 +16,7 @@ import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.execution.value.ValueCodec;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -208,6 +209,19 @@ class SamenessTest {
             assertThatThrownBy(() -> compute(session, shop, "task"))
                     .hasMessageContaining("the static field shop.Shop.T");
         }
+    }
+
+    @Test
+    void aStaticObjectMayHaveAFieldOfAMissingClass() throws Throwable {
+        Class<?> client = withObject(
+                "static class Extra {} static class Client { int port; Extra extra; } static final Client T = new Client(); static void fill() {} static int read(int n) { return T.port + 7; }");
+        Files.delete(Path.of(client.getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toURI())
+                .resolve("shop/Shop$Extra.class"));
+
+        assertThat(run(sent(client), builds.reload(client))).isEqualTo(7);
     }
 
     private Class<?> withObject(String members) throws Exception {
